@@ -5,7 +5,7 @@ import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterFeed;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.bus.EventPublisher;
 import io.pgbaton.connect.dns.ClusterHosts;
@@ -66,7 +66,7 @@ public class SchedulerService {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
         EventPublisher publisher =
                 new EventPublisher(kafka, "/pgbaton/backup-scheduler/" + config.instance());
-        ClusterFeed views = new ClusterFeed(opened, ClusterHosts.keptBefore(this::accept));
+        ClusterFeed views = new ClusterFeed(opened, ClusterHosts.cachingListener(this::accept));
         store = opened;
         events = publisher;
         feed = views;
@@ -119,7 +119,7 @@ public class SchedulerService {
                 () -> views.view(cluster));
     }
 
-    private BackupContext context(String cluster, Store opened, Fence fence) {
+    private BackupContext context(String cluster, Store opened, LeaderGuard fence) {
         EventPublisher publisher = Objects.requireNonNull(events);
         ClusterFeed views = Objects.requireNonNull(feed);
         return new BackupContext(

@@ -36,7 +36,7 @@ public abstract class ClusterCommand implements Callable<Integer> {
     /**
      * Validates the combination of options, before any connection is opened.
      *
-     * @throws WrongUsage if the options conflict
+     * @throws UsageException if the options conflict
      */
     protected void check() {}
 

@@ -11,7 +11,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorReport;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -47,19 +47,19 @@ public interface CommandServices {
      *
      * @param question the prompt, printed without a line break
      */
-    Optional<String> typed(String question);
+    Optional<String> prompt(String question);
 
-    /** Prompts like {@link #typed}, but does not echo the input. */
-    Optional<String> secret(String question);
+    /** Prompts like {@link #prompt}, but does not echo the input. */
+    Optional<String> promptSecret(String question);
 
     /** Runs the checks of {@code pgbaton check} on the cluster that a connection string names. */
     ClusterCheck.Outcome check(ClusterCheck.Request request);
 
     /** Returns whether the command runs in an interactive terminal. */
-    boolean terminal();
+    boolean isInteractive();
 
     /** Queries the servers for the replication status of the inactive side of a major upgrade. */
-    SideLook sides(ClusterSpec serving, MajorUpgrade order);
+    InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order);
 
     /** Runs work with a dialer that logs in with a user-supplied connection string. */
     <T> T withDialer(Function<NodeDialer, T> work);
@@ -73,14 +73,14 @@ public interface CommandServices {
     /**
      * Sleeps for the given time.
      *
-     * @throws Trouble if the thread is interrupted
+     * @throws CommandException if the thread is interrupted
      */
     default void sleep(long millis) {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Trouble("interrupted", e);
+            throw new CommandException("interrupted", e);
         }
     }
 }

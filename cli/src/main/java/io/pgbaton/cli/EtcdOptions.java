@@ -71,18 +71,18 @@ final class EtcdOptions {
     /**
      * Returns the TLS files and credentials that the options specify.
      *
-     * @throws WrongUsage if only one option of a required pair is given
+     * @throws UsageException if only one option of a required pair is given
      */
     EtcdAccess access() {
         if ((certificate == null) != (key == null)) {
-            throw new WrongUsage("--etcd-cert and --etcd-key must be given together");
+            throw new UsageException("--etcd-cert and --etcd-key must be given together");
         }
         TlsFiles tls = new TlsFiles(authority, certificate, key);
         if (user == null && passwordFile == null) {
             return new EtcdAccess(tls, null);
         }
         if (user == null || passwordFile == null) {
-            throw new WrongUsage("--etcd-user and --etcd-password-file must be given together");
+            throw new UsageException("--etcd-user and --etcd-password-file must be given together");
         }
         return new EtcdAccess(tls, new EtcdUser(user, passwordFile));
     }

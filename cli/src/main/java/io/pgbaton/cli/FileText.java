@@ -19,17 +19,17 @@ public final class FileText {
      *
      * @param advice the remedy to append to an error, for example {@code specify the cluster file
      *     with -f}
-     * @throws Trouble if the file is missing, unreadable or not valid text
+     * @throws CommandException if the file is missing, unreadable or not valid text
      */
     public static String of(Path file, String advice) {
         try {
             return file.equals(STANDARD_INPUT) ? UserFile.read(System.in) : UserFile.read(file);
         } catch (NoSuchFileException e) {
-            throw new Trouble(file + " does not exist; " + advice, e);
+            throw new CommandException(file + " does not exist; " + advice, e);
         } catch (CharacterCodingException e) {
-            throw new Trouble(file + " is not UTF-8 text; save it as UTF-8", e);
+            throw new CommandException(file + " is not UTF-8 text; save it as UTF-8", e);
         } catch (IOException e) {
-            throw new Trouble(
+            throw new CommandException(
                     "%s cannot be read (%s); %s".formatted(file, why(file, e), advice), e);
         }
     }

@@ -16,7 +16,7 @@ public final class JournalSteps {
     }
 
     /** Prints the results of the pre-flight checks. */
-    public void checks(List<SwitchoverReport.Check> checks) {
+    public void printChecks(List<SwitchoverReport.Check> checks) {
         for (SwitchoverReport.Check check : checks) {
             top.out()
                     .println(
@@ -32,7 +32,7 @@ public final class JournalSteps {
     /**
      * Prints the steps that were added since the previous call. Prints nothing with {@code --json}.
      */
-    public void tell(Journal journal) {
+    public void printNewSteps(Journal journal) {
         if (top.json() || journal.steps().size() <= told) {
             return;
         }

@@ -16,7 +16,7 @@ import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operations.status.MonitorReport;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.io.Console;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,7 +55,7 @@ final class LiveServices implements CommandServices {
     @Override
     public Map<String, MonitorReport> observations(List<String> addresses, HttpAccess access) {
         try (MonitorClient monitors = new MonitorClient(access)) {
-            return monitors.ask(addresses);
+            return monitors.fetch(addresses);
         }
     }
 
@@ -65,12 +65,12 @@ final class LiveServices implements CommandServices {
     }
 
     @Override
-    public Optional<String> typed(String question) {
+    public Optional<String> prompt(String question) {
         return console().map(console -> console.readLine("%s", question)).map(String::strip);
     }
 
     @Override
-    public Optional<String> secret(String question) {
+    public Optional<String> promptSecret(String question) {
         return console().map(console -> console.readPassword("%s", question)).map(String::new);
     }
 
@@ -80,7 +80,7 @@ final class LiveServices implements CommandServices {
     }
 
     @Override
-    public boolean terminal() {
+    public boolean isInteractive() {
         return console().isPresent();
     }
 
@@ -89,8 +89,8 @@ final class LiveServices implements CommandServices {
     }
 
     @Override
-    public SideLook sides(ClusterSpec serving, MajorUpgrade order) {
-        return NodeQuestions.sides(serving, order);
+    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order) {
+        return NodeQueries.queryInactiveSide(serving, order);
     }
 
     @Override
@@ -100,7 +100,7 @@ final class LiveServices implements CommandServices {
 
     @Override
     public <T> T withClusterDialer(Function<NodeDialer, T> work) {
-        return NodeQuestions.ask(work);
+        return NodeQueries.ask(work);
     }
 
     @Override
@@ -110,6 +110,6 @@ final class LiveServices implements CommandServices {
 
     @Override
     public AdoptionPreview adoption() {
-        return NodeQuestions::adoption;
+        return NodeQueries::previewAdoption;
     }
 }

@@ -96,11 +96,11 @@ public final class Main {
                 .setUsageHelpWidth(100)
                 .setUsageHelpAutoWidth(false)
                 .registerConverter(java.time.Duration.class, Main::duration)
-                .registerConverter(java.time.Instant.class, by(WrittenTime::read))
-                .registerConverter(ToldSince.class, by(ToldSince::read))
+                .registerConverter(java.time.Instant.class, by(TimestampParser::read))
+                .registerConverter(SinceOption.class, by(SinceOption::read))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(Main::execute)
-                .setExecutionExceptionHandler(new TroubleReport(top))
+                .setExecutionExceptionHandler(new CommandExceptionHandler(top))
                 .setParameterExceptionHandler(Main::usage);
     }
 
@@ -116,14 +116,14 @@ public final class Main {
         commands.put("restart", () -> new RestartCommand(top));
         commands.put("hold", () -> new HoldCommand(top));
         commands.put("release", () -> new ReleaseCommand(top));
-        commands.put("backup", () -> BackupCommand.line(top));
-        commands.put("drill", () -> DrillCommand.line(top));
+        commands.put("backup", () -> BackupCommand.withSubcommands(top));
+        commands.put("drill", () -> DrillCommand.withSubcommands(top));
         commands.put("restore", () -> new RestoreCommand(top));
-        commands.put("major-upgrade", () -> MajorUpgradeCommand.line(top));
-        commands.put("site", () -> SiteCommand.line(top));
+        commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(top));
+        commands.put("site", () -> SiteCommand.withSubcommands(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));
-        commands.put("keys", () -> KeysCommand.line(top));
-        commands.put("node", () -> NodeCommand.line(top));
+        commands.put("keys", () -> KeysCommand.withSubcommands(top));
+        commands.put("node", () -> NodeCommand.withSubcommands(top));
         commands.put("options", () -> new OptionsCommand());
         commands.put("completion", () -> new CompletionCommand());
         return commands;
@@ -194,7 +194,7 @@ public final class Main {
     }
 
     private static java.time.Duration duration(String text) {
-        return io.pgbaton.cluster.spec.Quantity.written(text)
+        return io.pgbaton.cluster.spec.Quantity.lenientDuration(text)
                 .orElseThrow(
                         () ->
                                 new CommandLine.TypeConversionException(

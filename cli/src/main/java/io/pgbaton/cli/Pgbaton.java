@@ -3,7 +3,7 @@ package io.pgbaton.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -161,7 +161,7 @@ public final class Pgbaton {
             try {
                 settings.load(new StringReader(text));
             } catch (IOException | IllegalArgumentException e) {
-                throw new Trouble(
+                throw new CommandException(
                         "%s is not a valid properties file (%s); correct it"
                                 .formatted(kafkaConfig, e.getMessage()),
                         e);
@@ -185,7 +185,7 @@ public final class Pgbaton {
         try {
             return external.observations(addresses, httpOptions.access());
         } catch (UnusablePem | IllegalArgumentException e) {
-            throw new Trouble("cannot query the health-monitors: " + e.getMessage(), e);
+            throw new CommandException("cannot query the health-monitors: " + e.getMessage(), e);
         }
     }
 
@@ -200,9 +200,9 @@ public final class Pgbaton {
         try {
             return external.store(etcd, access);
         } catch (UnusablePem e) {
-            throw new Trouble("cannot use the TLS files for etcd: " + e.getMessage(), e);
+            throw new CommandException("cannot use the TLS files for etcd: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw new Trouble(
+            throw new CommandException(
                     "--etcd: " + e.getMessage() + "; use the form host:port,host:port", e);
         }
     }
@@ -210,30 +210,30 @@ public final class Pgbaton {
     /**
      * Returns the cluster that {@code --cluster} names, or the only one in etcd.
      *
-     * @throws Trouble if etcd has no cluster, has several and none is named, or does not have the
-     *     named one
+     * @throws CommandException if etcd has no cluster, has several and none is named, or does not
+     *     have the named one
      */
     public String cluster(Store store) {
         List<String> known = List.copyOf(clusters(store));
         if (known.isEmpty()) {
-            lost(store)
+            firstAlertText(store)
                     .ifPresent(
                             text -> {
-                                throw new Trouble(text);
+                                throw new CommandException(text);
                             });
-            throw new Trouble(
+            throw new CommandException(
                     "no cluster is declared in etcd ("
                             + String.join(",", etcd)
                             + "); run: pgbaton apply -f cluster.yaml");
         }
         String wanted = cluster;
         if (wanted == null && known.size() > 1) {
-            throw new Trouble(
+            throw new CommandException(
                     "etcd has more than one cluster; select one with --cluster "
                             + String.join("|", known));
         }
         if (wanted != null && !known.contains(wanted)) {
-            throw new Trouble(
+            throw new CommandException(
                     "cluster "
                             + wanted
                             + " is not declared in etcd; known clusters: "
@@ -246,9 +246,9 @@ public final class Pgbaton {
      * Returns the text of the first alert in etcd. When etcd has no cluster, such an alert is a
      * coordinator's report that etcd lost one.
      */
-    private static Optional<String> lost(Store store) {
+    private static Optional<String> firstAlertText(Store store) {
         return store.list(Key.alertsPrefix()).entries().stream()
-                .map(entry -> store.read(entry, StandingAlert.class).value().text())
+                .map(entry -> store.read(entry, FiringAlert.class).value().text())
                 .findFirst();
     }
 

@@ -21,7 +21,7 @@ public final class Progress {
     }
 
     /** Prints the current step, unless it is the same as the previous one. */
-    public void step(String doing) {
+    public void printStep(String doing) {
         if (!top.json() && !doing.equals(told)) {
             told = doing;
             draw("");
@@ -35,8 +35,8 @@ public final class Progress {
      *
      * @param done the percentage completed, or empty if unknown; called only if a bar is shown
      */
-    public void percent(Supplier<Optional<Integer>> done) {
-        if (!top.json() && top.external().terminal()) {
+    public void updatePercent(Supplier<Optional<Integer>> done) {
+        if (!top.json() && top.external().isInteractive()) {
             draw(done.get().map(Progress::bar).orElse(""));
         }
     }

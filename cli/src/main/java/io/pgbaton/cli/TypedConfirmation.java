@@ -19,7 +19,8 @@ public final class TypedConfirmation {
     /**
      * Requires the user to confirm with the cluster's name.
      *
-     * @throws Trouble if the name is wrong, or there is neither a terminal nor {@code --confirm}
+     * @throws CommandException if the name is wrong, or there is neither a terminal nor {@code
+     *     --confirm}
      */
     public void require(Pgbaton top, String cluster) {
         require(top, confirm, "cluster", cluster);
@@ -30,21 +31,22 @@ public final class TypedConfirmation {
      *
      * @param given the value of {@code --confirm}; null to prompt for the name
      * @param of the kind of object that is named, such as {@code cluster}
-     * @throws Trouble if the name is wrong, or there is neither a terminal nor {@code --confirm}
+     * @throws CommandException if the name is wrong, or there is neither a terminal nor {@code
+     *     --confirm}
      */
     public static void require(Pgbaton top, @Nullable String given, String of, String name) {
         String typed =
                 given != null
                         ? given
                         : top.external()
-                                .typed("Type the " + of + "'s name to continue: ")
+                                .prompt("Type the " + of + "'s name to continue: ")
                                 .orElseThrow(
                                         () ->
-                                                new Trouble(
+                                                new CommandException(
                                                         "there is no terminal to prompt for the %s's name; pass --confirm %s"
                                                                 .formatted(of, name)));
         if (!typed.equals(name)) {
-            throw new Trouble(
+            throw new CommandException(
                     "\"%s\" does not match the %s's name, %s; nothing was changed"
                             .formatted(typed, of, name));
         }

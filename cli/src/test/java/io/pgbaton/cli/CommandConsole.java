@@ -15,7 +15,7 @@ import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorReport;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Clock;
@@ -47,7 +47,7 @@ public final class CommandConsole implements CommandServices {
     public Function<ClusterCheck.Request, ClusterCheck.Outcome> checked =
             request -> new ClusterCheck.Unseen(Map.of("not asked", List.of("db1")), false);
     public final Map<String, String> environment = new LinkedHashMap<>();
-    public SideLook sides = new SideLook(null, List.of(), List.of());
+    public InactiveSideStatus sides = new InactiveSideStatus(null, List.of(), List.of());
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -108,14 +108,14 @@ public final class CommandConsole implements CommandServices {
     }
 
     @Override
-    public Optional<String> typed(String question) {
+    public Optional<String> prompt(String question) {
         questions.add(question);
         return typed;
     }
 
     @Override
-    public Optional<String> secret(String question) {
-        return typed(question);
+    public Optional<String> promptSecret(String question) {
+        return prompt(question);
     }
 
     @Override
@@ -124,12 +124,12 @@ public final class CommandConsole implements CommandServices {
     }
 
     @Override
-    public boolean terminal() {
+    public boolean isInteractive() {
         return terminal;
     }
 
     @Override
-    public SideLook sides(ClusterSpec serving, MajorUpgrade order) {
+    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order) {
         return sides;
     }
 

@@ -46,12 +46,12 @@ class ProgressTest {
     }
 
     private void copy() {
-        progress.step("pg3-18 copies pg3");
-        progress.percent(() -> Optional.of(0));
-        progress.step("pg3-18 copies pg3");
-        progress.percent(() -> Optional.of(43));
-        progress.step("pg3-18 is upgraded");
-        progress.percent(Optional::empty);
+        progress.printStep("pg3-18 copies pg3");
+        progress.updatePercent(() -> Optional.of(0));
+        progress.printStep("pg3-18 copies pg3");
+        progress.updatePercent(() -> Optional.of(43));
+        progress.printStep("pg3-18 is upgraded");
+        progress.updatePercent(Optional::empty);
     }
 
     /** Returns what a terminal would display after processing the carriage returns. */

@@ -1,12 +1,12 @@
 package io.pgbaton.cli;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -51,8 +51,8 @@ public final class Samples {
 
     private Samples() {}
 
-    public static DurabilityRule rule(long epoch, String primary, int n, String... voters) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(Set.of(voters)), n);
+    public static QuorumRule rule(long epoch, String primary, int n, String... voters) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(Set.of(voters)), n);
     }
 
     public static Topology topology() {
@@ -71,7 +71,7 @@ public final class Samples {
      * 18 replicate from it.
      */
     public static MajorUpgrade upgrade() {
-        return MajorUpgrade.begun(
+        return MajorUpgrade.request(
                         "u1",
                         "ann",
                         CommandConsole.NOW.minusSeconds(900),
@@ -80,8 +80,8 @@ public final class Samples {
                         YAML.replaceAll("name: (pg[0-9])", "name: $1-18"),
                         "pg3-18",
                         "pg2")
-                .copied("copy", Lsn.ZERO)
-                .in(MajorUpgrade.State.FOLLOWING, null);
+                .withCopySlots("copy", Lsn.ZERO)
+                .withState(MajorUpgrade.State.FOLLOWING, null);
     }
 
     /** Returns the topology before the failover. */

@@ -16,15 +16,15 @@ import io.pgbaton.connect.bus.Topics;
 import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.postgres.PgDialer;
+import io.pgbaton.coordinator.adapter.EtcdDataLossMarker;
 import io.pgbaton.coordinator.adapter.EvidenceFeed;
 import io.pgbaton.coordinator.adapter.FleetFeed;
 import io.pgbaton.coordinator.adapter.KafkaFallback;
 import io.pgbaton.coordinator.adapter.KafkaSink;
 import io.pgbaton.coordinator.adapter.MonitorDirectory;
-import io.pgbaton.coordinator.adapter.NewsPoll;
+import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
-import io.pgbaton.coordinator.adapter.StoreRollback;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.decider.DeciderElection;
@@ -80,12 +80,12 @@ public class Coordinator {
     private final Vertx vertx;
     private final EtcdStore store;
     private final ClusterFeed feed;
-    private final StoreRollback oldCopies;
+    private final EtcdDataLossMarker oldCopies;
     private final EventPublisher publisher;
     private final KafkaSink events;
     private final MonitorClient asking;
     private final ObservationPull pull;
-    private final NewsPoll news;
+    private final ObservationLongPoll news;
     private final KafkaFallback fallback;
     private final FleetFeed fleetFeed;
     private final FleetBudget fleet;
@@ -114,7 +114,7 @@ public class Coordinator {
                         config.step().promote(),
                         config.step().acknowledge(),
                         config.switchover().deadline());
-        PermittedPrograms.only(config.programs());
+        PermittedPrograms.restrictTo(config.programs());
         this.pods = config.pods() ? new KubernetesPods(kubernetes.get()) : null;
         this.vertx = vertx;
         this.store = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
@@ -124,27 +124,28 @@ public class Coordinator {
                 new KafkaSink(
                         publisher,
                         bootstrap.getSourceOrdinal() > OWN_SETTINGS,
-                        () -> !deciding().isEmpty(),
+                        () -> !decidedClusters().isEmpty(),
                         new Topics(brokers)::ensure);
-        this.feed = new ClusterFeed(store, ClusterHosts.keptBefore(this::seen));
-        this.oldCopies = new StoreRollback(store, instance, Clock.systemUTC());
-        feed.onLoss(this::lost);
+        this.feed = new ClusterFeed(store, ClusterHosts.cachingListener(this::seen));
+        this.oldCopies = new EtcdDataLossMarker(store, instance, Clock.systemUTC());
+        feed.onLoss(this::handleEtcdDataLoss);
         MonitorDirectory monitors = new MonitorDirectory(store);
         this.asking = new MonitorClient(HttpAccess.of(http), MONITOR_CONNECT);
         this.pull =
                 new ObservationPull(
                         monitors,
                         asking,
-                        () -> !deciding().isEmpty(),
-                        this::wanted,
+                        () -> !decidedClusters().isEmpty(),
+                        this::needsObservations,
                         this::answered);
         this.fallback =
                 KafkaFallback.start(
-                        this::unheard,
+                        this::hasUnresponsiveVantage,
                         () ->
                                 new EventFollower(
                                         brokers, Set.of(Topic.OBSERVATIONS), this::fromKafka));
-        this.news = new NewsPoll(monitors, asking, this::judging, this::answered);
+        this.news =
+                new ObservationLongPoll(monitors, asking, this::mayTriggerFailover, this::answered);
         this.fleetFeed = new FleetFeed(store);
         this.fleet =
                 new FleetBudget(
@@ -153,13 +154,13 @@ public class Coordinator {
                                 config.fleet().percent(),
                                 config.fleet().window()),
                         elections::size,
-                        fleetFeed::now);
+                        fleetFeed::currentLedger);
         this.registration =
                 new Registration(
                         store,
                         Key.coordinator(instance),
                         new Member(instance, address, Instant.now()));
-        meters.gauge("pgbaton.decider", elections, s -> deciding().size());
+        meters.gauge("pgbaton.decider", elections, s -> decidedClusters().size());
         meters.gauge("pgbaton.events.queued", publisher, EventPublisher::queued);
         fleetFeed.start();
         feed.start();
@@ -170,8 +171,8 @@ public class Coordinator {
      * decider of a cluster with no recovery in progress. A running recovery reads the nodes
      * directly, and needs the CPU more than the polling does.
      */
-    private boolean judging() {
-        return deciding().stream()
+    private boolean mayTriggerFailover() {
+        return decidedClusters().stream()
                 .anyMatch(
                         cluster ->
                                 feed.view(cluster).filter(view -> !view.recovering()).isPresent());
@@ -181,7 +182,7 @@ public class Coordinator {
         if (envelope.data() instanceof NodeObserved seen) {
             evidence(seen.cluster()).add(seen);
         } else if (envelope.data() instanceof PoolObserved seen
-                && evidence(seen.cluster()).isUnheard(seen.vantage())) {
+                && evidence(seen.cluster()).isUnresponsive(seen.vantage())) {
             pools(seen.cluster()).add(seen);
         }
     }
@@ -190,8 +191,8 @@ public class Coordinator {
      * Returns whether any vantage of a cluster that this coordinator decides for has stopped
      * answering polls.
      */
-    private boolean unheard() {
-        return deciding().stream()
+    private boolean hasUnresponsiveVantage() {
+        return decidedClusters().stream()
                 .anyMatch(
                         cluster ->
                                 feed.view(cluster)
@@ -201,15 +202,15 @@ public class Coordinator {
                                                         spec.failover().vantages().stream()
                                                                 .anyMatch(
                                                                         evidence(cluster)
-                                                                                ::isUnheard))
+                                                                                ::isUnresponsive))
                                         .isPresent());
     }
 
     /** Returns whether a cluster that uses this vantage needs fresh observations from it. */
-    private boolean wanted(String vantage) {
-        return deciding().stream()
+    private boolean needsObservations(String vantage) {
+        return decidedClusters().stream()
                 .filter(cluster -> names(cluster, vantage))
-                .anyMatch(cluster -> evidence(cluster).wantsAnswer(vantage));
+                .anyMatch(cluster -> evidence(cluster).needsPoll(vantage));
     }
 
     private boolean names(String cluster, String vantage) {
@@ -228,9 +229,9 @@ public class Coordinator {
         seen.forEach(pool -> pools(pool.cluster()).add(pool));
         Map<String, List<NodeObserved>> byCluster =
                 nodes.stream().collect(Collectors.groupingBy(NodeObserved::cluster));
-        for (String cluster : deciding()) {
+        for (String cluster : decidedClusters()) {
             evidence(cluster)
-                    .answered(
+                    .addPollResponse(
                             vantage, clock, askedNanos, byCluster.getOrDefault(cluster, List.of()));
         }
     }
@@ -247,9 +248,9 @@ public class Coordinator {
      * Restarts a cluster's election after etcd has lost data. The lease may have survived the loss,
      * but the running term relies on what it read before, so it must end.
      */
-    private void lost(ClusterView before) {
+    private void handleEtcdDataLoss(ClusterView before) {
         oldCopies.mark(before);
-        fleetFeed.lost();
+        fleetFeed.reloadAfterDataLoss();
         DeciderElection old = elections.remove(before.name());
         if (old != null) {
             old.close();
@@ -293,14 +294,14 @@ public class Coordinator {
     }
 
     /** Returns whether etcd has responded recently. */
-    public boolean storeAnswers() {
+    public boolean isEtcdReachable() {
         return feed.fresh();
     }
 
     /** Returns the clusters for which this coordinator is the decider. */
-    public List<String> deciding() {
+    public List<String> decidedClusters() {
         return elections.entrySet().stream()
-                .filter(e -> e.getValue().deciding())
+                .filter(e -> e.getValue().isDecider())
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

@@ -25,8 +25,8 @@ public class CoordinatorHealth implements HealthCheck {
     public HealthCheckResponse call() {
         return HealthCheckResponse.named("store")
                 .status(coordinator.ready())
-                .withData("etcd answers", coordinator.storeAnswers())
-                .withData("decides", String.join(",", coordinator.deciding()))
+                .withData("etcd answers", coordinator.isEtcdReachable())
+                .withData("decides", String.join(",", coordinator.decidedClusters()))
                 .build();
     }
 }

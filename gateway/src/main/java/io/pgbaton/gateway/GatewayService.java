@@ -16,12 +16,12 @@ import io.pgbaton.gateway.page.Receivers;
 import io.pgbaton.gateway.status.ClusterMetrics;
 import io.pgbaton.gateway.status.LagHistory;
 import io.pgbaton.gateway.status.StatusBoard;
-import io.pgbaton.gateway.store.Mirror;
+import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.gateway.webhook.EtcdOutageAlerts;
 import io.pgbaton.gateway.webhook.HttpPost;
 import io.pgbaton.gateway.webhook.SenderElection;
-import io.pgbaton.gateway.webhook.StoreAlarm;
 import io.pgbaton.http.HttpConfig;
-import io.pgbaton.operations.news.RepeatedReports;
+import io.pgbaton.operations.eventtext.RepeatedReports;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
@@ -63,13 +63,13 @@ public class GatewayService {
     private final String host;
     private final int port;
     private @Nullable Store store;
-    private @Nullable Mirror mirror;
+    private @Nullable EtcdMirror mirror;
     private @Nullable StatusBoard board;
     private @Nullable LagHistory lag;
     private @Nullable ClusterMetrics metrics;
     private @Nullable PageFeed page;
     private @Nullable SenderElection alertSender;
-    private @Nullable StoreAlarm storeAlarm;
+    private @Nullable EtcdOutageAlerts storeAlarm;
     private @Nullable HttpPost http;
 
     GatewayService(
@@ -89,7 +89,7 @@ public class GatewayService {
 
     void start(@Observes StartupEvent event) {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
-        Mirror mirrored = new Mirror(opened);
+        EtcdMirror mirrored = new EtcdMirror(opened);
         PageFeed feed = new PageFeed(this::compose);
         HttpPost post =
                 new HttpPost(
@@ -105,21 +105,22 @@ public class GatewayService {
                         InstantSource.system(),
                         config.instance(),
                         host + ":" + port);
-        mirrored.onChange(Key.ROOT, feed::changed);
-        mirrored.onChange(Key.alertsPrefix(), sender::changed);
-        mirrored.onChange(ReceiverKeys.declaredPrefix(), sender::changed);
-        mirrored.onChange(ReceiverKeys.samplesPrefix(), sender::changed);
-        StoreAlarm alarm = new StoreAlarm(mirrored, post, InstantSource.system());
+        mirrored.onChange(Key.ROOT, feed::signalChange);
+        mirrored.onChange(Key.alertsPrefix(), sender::signalChange);
+        mirrored.onChange(ReceiverKeys.declaredPrefix(), sender::signalChange);
+        mirrored.onChange(ReceiverKeys.testNotificationsPrefix(), sender::signalChange);
+        EtcdOutageAlerts alarm = new EtcdOutageAlerts(mirrored, post, InstantSource.system());
         alertSender = sender;
         storeAlarm = alarm;
         http = post;
         store = opened;
         mirror = mirrored;
         MonitorClient monitors = new MonitorClient(HttpAccess.of(own));
-        StatusBoard statuses = new StatusBoard(mirrored, monitors::ask, InstantSource.system());
+        StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, InstantSource.system());
         LagHistory history = new LagHistory(statuses::statuses);
         ClusterMetrics measures =
-                new ClusterMetrics(meters, mirrored.view(), statuses::statuses, mirrored::answers);
+                new ClusterMetrics(
+                        meters, mirrored.view(), statuses::statuses, mirrored::isReachable);
         metrics = measures;
         config.page()
                 .ifPresent(
@@ -162,7 +163,7 @@ public class GatewayService {
 
     /** Returns whether etcd has been read at least once. */
     public boolean loaded() {
-        Mirror mirrored = mirror;
+        EtcdMirror mirrored = mirror;
         return mirrored != null && mirrored.loaded();
     }
 
@@ -191,8 +192,8 @@ public class GatewayService {
         return new Page(
                 Instant.now(),
                 config.instance(),
-                Objects.requireNonNull(mirror).answers(),
-                events.answers(),
+                Objects.requireNonNull(mirror).isReachable(),
+                events.isReachable(),
                 cards,
                 Receivers.of(Objects.requireNonNull(mirror)),
                 events.memory().newest(EVENTS_READ).stream()

@@ -32,7 +32,7 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
     ClusterWatch(String cluster, WatchContext context, Supplier<@Nullable KnownServers> servers) {
         this.cluster = cluster;
         this.context = context;
-        this.ofNodes = context.identifying(servers);
+        this.ofNodes = context.withIdentityCheck(servers);
         this.heartbeat = new HeartbeatWatch(cluster, ofNodes);
         heartbeat.start();
         this.logins = new LoginWatch(cluster, ofNodes);
@@ -40,12 +40,12 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
     }
 
     /** Starts and stops watches to match a plan. Callers must not call this concurrently. */
-    void follow(WatchPlan plan) {
+    void reconcile(WatchPlan plan) {
         primary = plan.primary();
         followNodes(byName(plan.nodes(), target -> target.address().node()));
         followPools(byName(plan.pools(), target -> target.admin().node()));
-        heartbeat.aim(plan.heartbeat());
-        logins.aim(plan.heartbeat());
+        heartbeat.setTarget(plan.heartbeat());
+        logins.setTarget(plan.heartbeat());
     }
 
     private void followNodes(Map<String, NodeTarget> wanted) {
@@ -89,9 +89,10 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
     }
 
     @Override
-    public boolean primary(String node) {
+    public boolean isPrimary(String node) {
         String known = primary;
-        return node.equals(known == null ? context.observations().writable(cluster) : known);
+        return node.equals(
+                known == null ? context.observations().lastWritableNode(cluster) : known);
     }
 
     @Override
@@ -106,12 +107,12 @@ final class ClusterWatch implements NodeWatch.Neighbours, AutoCloseable {
 
     @Override
     public @Nullable HeartbeatRun heartbeat(String node) {
-        return heartbeat.on(node);
+        return heartbeat.currentRun(node);
     }
 
     @Override
     public @Nullable LoginRun logins(String node) {
-        return logins.on(node);
+        return logins.currentRun(node);
     }
 
     @Override

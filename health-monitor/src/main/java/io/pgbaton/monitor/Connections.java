@@ -58,18 +58,18 @@ class Connections implements ExternalServices {
     }
 
     @Override
-    public Store store() {
+    public Store connectStore() {
         return EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
     }
 
     @Override
-    public Feed feed(Store store, Consumer<ClusterView> onChange) {
+    public Feed watchClusters(Store store, Consumer<ClusterView> onChange) {
         ClusterFeed feed =
-                new ClusterFeed(store, Connections::read, ClusterHosts.keptBefore(onChange));
+                new ClusterFeed(store, Connections::read, ClusterHosts.cachingListener(onChange));
         feed.start();
         return new Feed() {
             @Override
-            public boolean listed() {
+            public boolean isLoaded() {
                 return feed.loaded();
             }
 
@@ -81,7 +81,7 @@ class Connections implements ExternalServices {
     }
 
     @Override
-    public Bus bus(String source) {
+    public Bus createBus(String source) {
         EventPublisher publisher = new EventPublisher(kafka, source);
         return new Bus() {
             @Override
@@ -90,12 +90,12 @@ class Connections implements ExternalServices {
             }
 
             @Override
-            public void publishAtLeisure(Event event) {
-                publisher.publishAtLeisure(event);
+            public void publishDeferred(Event event) {
+                publisher.publishBatched(event);
             }
 
             @Override
-            public long dropped() {
+            public long droppedCount() {
                 return publisher.dropped();
             }
 
@@ -107,6 +107,6 @@ class Connections implements ExternalServices {
     }
 
     private static ClusterSpec read(StoredSpec stored) {
-        return ClusterSpecReader.stored(stored.yaml());
+        return ClusterSpecReader.readStored(stored.yaml());
     }
 }

@@ -15,25 +15,25 @@ interface ExternalServices {
     NodeDialer dialer();
 
     /** Connects to etcd, without waiting to see whether a quorum responds. */
-    Store store();
+    Store connectStore();
 
     /**
      * Reports the state of every cluster in etcd to {@code onChange}, initially and after every
      * change.
      */
-    Feed feed(Store store, Consumer<ClusterView> onChange);
+    Feed watchClusters(Store store, Consumer<ClusterView> onChange);
 
     /**
      * Creates the event publisher.
      *
      * @param source the CloudEvents source
      */
-    Bus bus(String source);
+    Bus createBus(String source);
 
-    /** A running subscription to the clusters in etcd; see {@link #feed}. */
+    /** A running subscription to the clusters in etcd; see {@link #watchClusters}. */
     interface Feed extends AutoCloseable {
         /** Returns whether the initial listing of all clusters is complete. */
-        boolean listed();
+        boolean isLoaded();
 
         @Override
         void close();
@@ -46,15 +46,15 @@ interface ExternalServices {
         /**
          * Publishes an event that reports no change, and may therefore be delayed by half a second.
          */
-        default void publishAtLeisure(Event event) {
+        default void publishDeferred(Event event) {
             publish(event);
         }
     }
 
-    /** A closeable event publisher that counts dropped events; see {@link #bus}. */
+    /** A closeable event publisher that counts dropped events; see {@link #createBus}. */
     interface Bus extends Publisher, AutoCloseable {
         /** Returns the number of dropped events. */
-        long dropped();
+        long droppedCount();
 
         @Override
         void close();

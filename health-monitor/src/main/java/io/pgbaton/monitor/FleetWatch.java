@@ -24,13 +24,13 @@ final class FleetWatch implements AutoCloseable {
     }
 
     /** Updates a cluster's watches to match its current state in etcd. */
-    synchronized void follow(ClusterView view) {
+    synchronized void reconcile(ClusterView view) {
         servers.compute(view.name(), (_, _) -> view.servers());
-        follow(WatchPlan.of(view));
+        reconcile(WatchPlan.of(view));
     }
 
     /** Updates one cluster's watches to match a plan. */
-    synchronized void follow(WatchPlan plan) {
+    synchronized void reconcile(WatchPlan plan) {
         if (!open || plan.equals(plans.get(plan.cluster()))) {
             return;
         }
@@ -38,7 +38,7 @@ final class FleetWatch implements AutoCloseable {
         clusters.computeIfAbsent(
                         plan.cluster(),
                         name -> new ClusterWatch(name, context, () -> servers.get(name)))
-                .follow(plan);
+                .reconcile(plan);
     }
 
     @Override

@@ -34,8 +34,9 @@ class HealthChecks {
      */
     @Produces
     @Readiness
-    HealthCheck listed() {
-        return () -> HealthCheckResponse.named("store listed").status(monitor.listed()).build();
+    HealthCheck clustersLoaded() {
+        return () ->
+                HealthCheckResponse.named("store listed").status(monitor.clustersLoaded()).build();
     }
 
     /**
@@ -63,7 +64,7 @@ class HealthChecks {
     @Wellness
     HealthCheck asked() {
         return () -> {
-            var troubles = monitor.notAsked();
+            var troubles = monitor.unprobedNodes();
             var response =
                     HealthCheckResponse.named("nodes can be asked").status(troubles.isEmpty());
             troubles.forEach(response::withData);

@@ -47,7 +47,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
      * old primary is closed then. This delay gives clients priority during a failover or
      * switchover.
      */
-    void aim(@Nullable HeartbeatTarget next) {
+    void setTarget(@Nullable HeartbeatTarget next) {
         target = next;
         if (next != null && !aimed) {
             aimed = true;
@@ -59,7 +59,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
      * Returns the current run of heartbeat outcomes for a node, or null if no heartbeats are
      * written to that node.
      */
-    @Nullable HeartbeatRun on(String node) {
+    @Nullable HeartbeatRun currentRun(String node) {
         HeartbeatRun now = target == null ? null : run;
         return now != null && now.node().equals(node) ? now : null;
     }
@@ -87,7 +87,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
         long ended = context.clock().nanos();
         @Nullable HeartbeatRun before = run;
         run = HeartbeatRun.after(before, node, to.epoch().number(), result, sent, ended);
-        context.measures().heartbeat(cluster, node, result.label(), ended - sent);
+        context.measures().recordHeartbeat(cluster, node, result.label(), ended - sent);
         String known = before == null ? HeartbeatResult.COMMITTED.label() : before.last().label();
         if (!result.label().equals(known)) {
             LOG.infof(

@@ -37,7 +37,7 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
     }
 
     /** Sets the node at which logins are tested, or stops the tests if {@code next} is null. */
-    void aim(@Nullable HeartbeatTarget next) {
+    void setTarget(@Nullable HeartbeatTarget next) {
         target = next;
     }
 
@@ -45,7 +45,7 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
      * Returns the current run of login outcomes for a node, or null if logins are not tested at
      * that node.
      */
-    @Nullable LoginRun on(String node) {
+    @Nullable LoginRun currentRun(String node) {
         LoginRun now = target == null ? null : run;
         return now != null && now.node().equals(node) ? now : null;
     }

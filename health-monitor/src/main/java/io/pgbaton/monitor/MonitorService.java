@@ -64,9 +64,9 @@ class MonitorService {
 
     void start(@Observes StartupEvent event) {
         WatchSettings settings = Startup.settings(config);
-        String address = Startup.advertised(config, https, httpHost, httpPort);
-        Bus bus = keep(external.bus("/pgbaton/health-monitor/" + settings.vantage()));
-        Store store = keep(external.store());
+        String address = Startup.advertisedAddress(config, https, httpHost, httpPort);
+        Bus bus = keep(external.createBus("/pgbaton/health-monitor/" + settings.vantage()));
+        Store store = keep(external.connectStore());
         WatchContext context =
                 new WatchContext(
                         settings,
@@ -74,9 +74,9 @@ class MonitorService {
                         clock,
                         observations,
                         bus,
-                        new Measures(registry));
+                        new MonitorMetrics(registry));
         FleetWatch fleet = keep(new FleetWatch(context));
-        feed = keep(external.feed(store, fleet::follow));
+        feed = keep(external.watchClusters(store, fleet::reconcile));
         Member self = new Member(settings.instance(), address, clock.now());
         Registration registration =
                 new Registration(store, Key.monitor(settings.vantage(), settings.instance()), self);
@@ -111,7 +111,7 @@ class MonitorService {
     CompletionStage<Observations.Newest> newest(@Nullable String cluster, long known) {
         return observations
                 .newsSignal()
-                .otherThan(known, LONGEST_WAIT)
+                .whenChanged(known, LONGEST_WAIT)
                 .thenApply(signalled -> newest(cluster));
     }
 
@@ -119,13 +119,13 @@ class MonitorService {
      * Returns whether the clusters have been read from etcd at least once, so that every declared
      * node is being probed.
      */
-    boolean listed() {
+    boolean clustersLoaded() {
         Feed now = feed;
-        return now != null && now.listed();
+        return now != null && now.isLoaded();
     }
 
     /** Returns the reason for each node that cannot be probed, keyed by {@code cluster/node}. */
-    SortedMap<String, String> notAsked() {
+    SortedMap<String, String> unprobedNodes() {
         return observations.notAsked();
     }
 
@@ -134,7 +134,7 @@ class MonitorService {
     }
 
     private void measure(Bus bus) {
-        FunctionCounter.builder("pgbaton.events.dropped", bus, Bus::dropped)
+        FunctionCounter.builder("pgbaton.events.dropped", bus, Bus::droppedCount)
                 .description("Events that were dropped because too many were queued")
                 .register(registry);
         Gauge.builder("pgbaton.etcd.quorum", this, self -> self.storeHealth().quorum() ? 1 : 0)

@@ -6,12 +6,12 @@ import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
 import io.pgbaton.monitor.domain.Cadence;
 import io.pgbaton.monitor.domain.HeartbeatRun;
-import io.pgbaton.monitor.domain.Inflow;
 import io.pgbaton.monitor.domain.LoginRun;
 import io.pgbaton.monitor.domain.OutcomeRun;
 import io.pgbaton.monitor.domain.ProbeResult;
 import io.pgbaton.monitor.domain.ProbeTimes;
 import io.pgbaton.monitor.domain.SilenceDeadline;
+import io.pgbaton.monitor.domain.StandbyProgress;
 import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,12 +39,12 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final PeriodicTask repeating;
     private @Nullable OutcomeRun run;
     private @Nullable Duration answerLatency;
-    private @Nullable Inflow inflow;
+    private @Nullable StandbyProgress inflow;
 
     /** A node watch's access to the other watches of its cluster. */
     interface Neighbours {
         /** Returns whether the given node is the primary, as far as this monitor knows. */
-        boolean primary(String node);
+        boolean isPrimary(String node);
 
         /** Triggers an immediate probe of every node except the given one. Must not block. */
         void wakeAllBut(String node);
@@ -70,7 +70,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         WatchSettings settings = context.settings();
         Clock clock = context.clock();
         this.cadence =
-                Cadence.inTurn(
+                Cadence.forVantage(
                         target,
                         settings.vantage(),
                         settings.interval(),
@@ -83,7 +83,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                         settings.probeLogin(target.login()),
                         clock::now,
                         clock::nanos,
-                        this::broken);
+                        this::onConnectionBroken);
         this.task = new PeriodicTask("probe " + cluster + "/" + name(), clock, this);
         this.repeater = new SilenceRepeater(clock);
         this.repeating = new PeriodicTask("repeat " + cluster + "/" + name(), clock, repeater);
@@ -108,8 +108,8 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     public long run() {
         long started = context.clock().nanos();
         OutcomeRun before = run;
-        if (cadence.alarmsBefore(before) || deadline.decides(before, started)) {
-            alarm();
+        if (cadence.probesOthersBefore(before) || deadline.isDecidingProbe(before, started)) {
+            probeOtherNodes();
         }
         Duration timeout = deadline.timeoutAt(before, started, answerLatency);
         ProbeResult result;
@@ -120,7 +120,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         }
         long ended = context.clock().nanos();
         return switch (result) {
-            case ProbeResult.NotAsked(String trouble) -> notAsked(trouble, ended);
+            case ProbeResult.NotProbed(String trouble) -> handleSkippedProbe(trouble, ended);
             case ProbeResult.Evidence evidence ->
                     seen(before, evidence, new ProbeTimes(started, ended, timeout));
         };
@@ -130,7 +130,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
      * Handles a probe that could not be attempted. The current run of outcomes ends, because the
      * node's state during the gap is unknown.
      */
-    private long notAsked(String trouble, long ended) {
+    private long handleSkippedProbe(String trouble, long ended) {
         run = null;
         inflow = null;
         if (context.observations().notAsked(cluster, name(), trouble)) {
@@ -150,14 +150,14 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         }
         if (!Thread.currentThread().isInterrupted()) {
             double latencyMillis = probe.latency().toNanos() / 1e6;
-            context.tell(observed(result, after, latencyMillis));
+            context.report(observed(result, after, latencyMillis));
             if (after.outcome() == ProbeOutcome.SILENT) {
                 repeater.repeat(() -> context.publish(observed(result, after, latencyMillis)));
             }
             logChange(before, after, result);
         }
-        if (cadence.alarmsAfter(before, after)) {
-            alarm();
+        if (cadence.probesOthersAfter(before, after)) {
+            probeOtherNodes();
         }
         return deadline.nextProbe(after, cadence.nextProbe(after));
     }
@@ -166,12 +166,12 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
      * Probes immediately, to find out whether the server is still listening. Called when the
      * connection breaks between two probes.
      */
-    private void broken() {
+    private void onConnectionBroken() {
         task.wake();
     }
 
-    private void alarm() {
-        if (neighbours.primary(name())) {
+    private void probeOtherNodes() {
+        if (neighbours.isPrimary(name())) {
             neighbours.wakeAllBut(name());
         }
     }
@@ -180,13 +180,13 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
             ProbeResult.Evidence result, OutcomeRun now, double latencyMillis) {
         Instant at = context.clock().now();
         long nanos = now.lastNanos();
-        Duration missing = now.missing();
+        Duration missing = now.missedFor();
         HeartbeatRun heartbeat = neighbours.heartbeat(name());
         LoginRun logins = neighbours.logins(name());
         Long stalledMillis = null;
         if (result instanceof ProbeResult.Answered(NodeState state)) {
-            inflow = Inflow.after(inflow, state, nanos);
-            stalledMillis = inflow == null ? null : inflow.stalled(nanos).toMillis();
+            inflow = StandbyProgress.after(inflow, state, nanos);
+            stalledMillis = inflow == null ? null : inflow.stalledFor(nanos).toMillis();
         }
         return new NodeObserved(
                 cluster,

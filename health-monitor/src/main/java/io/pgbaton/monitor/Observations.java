@@ -23,7 +23,7 @@ final class Observations {
     private final Map<Subject, PoolObserved> pools = new ConcurrentSkipListMap<>();
     private final Map<Subject, String> notAsked = new ConcurrentSkipListMap<>();
     private final Map<String, String> writable = new ConcurrentHashMap<>();
-    private final NewsSignal newsSignal = new NewsSignal();
+    private final ChangeSignal newsSignal = new ChangeSignal();
     private volatile StoreHealth etcd = new StoreHealth(false, List.of(), List.of());
 
     private record Subject(String cluster, String name) implements Comparable<Subject> {
@@ -35,7 +35,7 @@ final class Observations {
     }
 
     /** Returns the signal that fires when a newly stored observation shows a significant change. */
-    NewsSignal newsSignal() {
+    ChangeSignal newsSignal() {
         return newsSignal;
     }
 
@@ -96,7 +96,7 @@ final class Observations {
      * Returns the node that most recently reported being writable, or null if none has. That node
      * may have failed since.
      */
-    @Nullable String writable(String cluster) {
+    @Nullable String lastWritableNode(String cluster) {
         return writable.get(cluster);
     }
 

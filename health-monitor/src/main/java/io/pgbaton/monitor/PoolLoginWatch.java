@@ -55,9 +55,9 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
      * Returns a pool's observation with the login results added. Also suspends the test logins
      * while the pool is paused, is unreachable or has none of the cluster's databases.
      */
-    PoolObserved in(PoolObserved seen) {
+    PoolObserved addTo(PoolObserved seen) {
         open = seen.reachable() && seen.paused().isEmpty() && !seen.targets().isEmpty();
-        return logins.in(seen, login.role().user());
+        return logins.addTo(seen, login.role().user());
     }
 
     @Override

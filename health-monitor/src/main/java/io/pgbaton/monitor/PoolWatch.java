@@ -69,9 +69,9 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
 
     @Override
     public long run() {
-        var seen = observer.look(cluster, context.settings().vantage());
+        var seen = observer.check(cluster, context.settings().vantage());
         if (!Thread.currentThread().isInterrupted()) {
-            context.tell(logins == null ? seen : logins.in(seen));
+            context.report(logins == null ? seen : logins.addTo(seen));
         }
         return cadence.nextTick(context.clock().nanos());
     }

@@ -93,7 +93,8 @@ final class Startup {
      * Returns the {@code host:port} at which other services reach this process, prefixed with
      * {@code https://} if it serves HTTPS.
      */
-    static String advertised(MonitorConfig config, boolean https, String httpHost, int httpPort) {
+    static String advertisedAddress(
+            MonitorConfig config, boolean https, String httpHost, int httpPort) {
         String address =
                 config.advertisedAddress()
                         .orElseGet(() -> ServerAddress.endpoint(reachable(httpHost), httpPort));
@@ -115,7 +116,7 @@ final class Startup {
     }
 
     private static void named(String key, String value) {
-        if (!PlaceName.fits(value)) {
+        if (!PlaceName.isValid(value)) {
             throw new IllegalArgumentException(
                     "%s is '%s': use %s".formatted(key, value, PlaceName.WORDS));
         }

@@ -5,7 +5,7 @@ import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
-import io.pgbaton.monitor.domain.News;
+import io.pgbaton.monitor.domain.SignificantChange;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +19,10 @@ record WatchContext(
         Clock clock,
         Observations observations,
         ExternalServices.Publisher publisher,
-        Measures measures) {
+        MonitorMetrics measures) {
 
     /** Returns this context with a dialer that accepts identified servers only. */
-    WatchContext identifying(Supplier<@Nullable KnownServers> servers) {
+    WatchContext withIdentityCheck(Supplier<@Nullable KnownServers> servers) {
         return new WatchContext(
                 settings,
                 new IdentifyingDialer(dialer, servers),
@@ -33,28 +33,28 @@ record WatchContext(
     }
 
     /** Publishes the result of a probe, and records it in the metrics. */
-    void tell(NodeObserved seen) {
+    void report(NodeObserved seen) {
         publish(seen);
-        measures.probed(seen);
+        measures.recordProbe(seen);
     }
 
     void publish(NodeObserved seen) {
         NodeObserved before = observations.put(seen);
-        if (News.in(before, seen)) {
+        if (SignificantChange.between(before, seen)) {
             publisher.publish(seen);
             observations.newsSignal().signal();
         } else {
-            publisher.publishAtLeisure(seen);
+            publisher.publishDeferred(seen);
         }
     }
 
-    void tell(PoolObserved seen) {
+    void report(PoolObserved seen) {
         PoolObserved before = observations.put(seen);
-        if (News.in(before, seen)) {
+        if (SignificantChange.between(before, seen)) {
             publisher.publish(seen);
         } else {
-            publisher.publishAtLeisure(seen);
+            publisher.publishDeferred(seen);
         }
-        measures.looked(seen);
+        measures.poolChecked(seen);
     }
 }

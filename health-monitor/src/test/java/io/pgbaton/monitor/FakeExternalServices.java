@@ -38,7 +38,7 @@ class FakeExternalServices implements ExternalServices {
     }
 
     @Override
-    public Store store() {
+    public Store connectStore() {
         return (Store)
                 Proxy.newProxyInstance(
                         Store.class.getClassLoader(),
@@ -74,14 +74,14 @@ class FakeExternalServices implements ExternalServices {
     }
 
     @Override
-    public Feed feed(Store store, Consumer<ClusterView> onChange) {
+    public Feed watchClusters(Store store, Consumer<ClusterView> onChange) {
         onChange.accept(
                 new ClusterView(
                         "orders", 1, CLUSTER, null, null, null, null, null, null, null, null, null,
                         null, null, null, null, null));
         return new Feed() {
             @Override
-            public boolean listed() {
+            public boolean isLoaded() {
                 return true;
             }
 
@@ -91,7 +91,7 @@ class FakeExternalServices implements ExternalServices {
     }
 
     @Override
-    public Bus bus(String source) {
+    public Bus createBus(String source) {
         return new Bus() {
             @Override
             public void publish(Event event) {
@@ -99,7 +99,7 @@ class FakeExternalServices implements ExternalServices {
             }
 
             @Override
-            public long dropped() {
+            public long droppedCount() {
                 return 3;
             }
 

@@ -46,7 +46,7 @@ class FleetWatchTest {
         List<String> holes = IntStream.range(0, 200).mapToObj(i -> "hole" + i).toList();
         holes.forEach(hole -> nodes.behave(hole, Behaviour.HANGS));
         // When
-        fleet.follow(plan(Stream.concat(holes.stream(), Stream.of("pg1")).toList()));
+        fleet.reconcile(plan(Stream.concat(holes.stream(), Stream.of("pg1")).toList()));
         // Then
         await().untilAsserted(() -> assertThat(seen("pg1")).hasSizeGreaterThan(20));
         await().untilAsserted(() -> assertThat(nodes.dialled).containsAll(holes));
@@ -59,7 +59,7 @@ class FleetWatchTest {
     void shouldSeeABrokenConnectionAtOnceAndConfirmTheRefusalAfterTheGap() {
         // Given
         fleet = fleet(HARDLY_EVER);
-        fleet.follow(plan(List.of("pg1")));
+        fleet.reconcile(plan(List.of("pg1")));
         await().untilAsserted(() -> assertThat(seen("pg1")).hasSize(1));
         // When
         nodes.kill("pg1");
@@ -82,7 +82,7 @@ class FleetWatchTest {
         // Given
         fleet = fleet(HARDLY_EVER);
         nodes.standbys.addAll(List.of("pg2", "pg3"));
-        fleet.follow(plan(List.of("pg1", "pg2", "pg3")));
+        fleet.reconcile(plan(List.of("pg1", "pg2", "pg3")));
         await().untilAsserted(() -> assertThat(published).hasSize(3));
         // When
         nodes.kill("pg1");
@@ -100,7 +100,7 @@ class FleetWatchTest {
         // Given
         fleet = fleet(HARDLY_EVER);
         nodes.standbys.addAll(List.of("pg2", "pg3"));
-        fleet.follow(plan(List.of("pg1", "pg2", "pg3")));
+        fleet.reconcile(plan(List.of("pg1", "pg2", "pg3")));
         await().untilAsserted(() -> assertThat(published).hasSize(3));
         // When
         nodes.kill("pg2");
@@ -117,7 +117,7 @@ class FleetWatchTest {
     @Test
     void shouldOmitANodeThatItHasNoPasswordForAndReportWhy() {
         // Given
-        fleet.follow(plan(List.of("pg1", "pg2")));
+        fleet.reconcile(plan(List.of("pg1", "pg2")));
         await().untilAsserted(() -> assertThat(seen("pg1")).isNotEmpty());
         nodes.behave("pg1", Behaviour.NO_PASSWORD);
         // When
@@ -138,7 +138,7 @@ class FleetWatchTest {
     void shouldObserveANodeAgainOnceItHasThePassword() {
         // Given
         nodes.behave("pg1", Behaviour.NO_PASSWORD);
-        fleet.follow(plan(List.of("pg1")));
+        fleet.reconcile(plan(List.of("pg1")));
         await().untilAsserted(() -> assertThat(observations.notAsked()).isNotEmpty());
         // When
         nodes.behave("pg1", Behaviour.ANSWERS);
@@ -150,7 +150,7 @@ class FleetWatchTest {
     @Test
     void shouldForgetANodeThatLeavesTheSpecAndKeepTheOthersConnections() {
         // Given
-        fleet.follow(plan(List.of("pg1", "pg2")));
+        fleet.reconcile(plan(List.of("pg1", "pg2")));
         await().untilAsserted(
                         () ->
                                 assertThat(
@@ -159,7 +159,7 @@ class FleetWatchTest {
                                                         .nodes())
                                         .hasSize(2));
         // When
-        fleet.follow(plan(List.of("pg1")));
+        fleet.reconcile(plan(List.of("pg1")));
         // Then
         await().untilAsserted(
                         () ->
@@ -174,7 +174,7 @@ class FleetWatchTest {
         // Given
         nodes.behave("pg1", Behaviour.TIMES_OUT_THEN_HANGS);
         // When
-        fleet.follow(plan(List.of("pg1")));
+        fleet.reconcile(plan(List.of("pg1")));
         // Then
         await().untilAsserted(() -> assertThat(seen("pg1")).hasSizeGreaterThan(2));
         assertThat(seen("pg1"))
@@ -196,7 +196,7 @@ class FleetWatchTest {
                         Clock.system(),
                         observations,
                         published::add,
-                        new Measures(new SimpleMeterRegistry())));
+                        new MonitorMetrics(new SimpleMeterRegistry())));
     }
 
     private List<NodeObserved> refusals(String node) {

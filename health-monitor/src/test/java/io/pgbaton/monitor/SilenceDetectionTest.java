@@ -141,7 +141,7 @@ class SilenceDetectionTest {
                             this,
                             new Observations(),
                             event -> seen.add((NodeObserved) event),
-                            new Measures(new SimpleMeterRegistry()));
+                            new MonitorMetrics(new SimpleMeterRegistry()));
             NodeTarget target =
                     new NodeTarget(
                             new NodeAddress("pg1", "127.0.0.1", 5432),
@@ -197,7 +197,7 @@ class SilenceDetectionTest {
         }
 
         @Override
-        public boolean primary(String node) {
+        public boolean isPrimary(String node) {
             return true;
         }
 

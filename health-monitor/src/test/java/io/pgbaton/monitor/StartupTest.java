@@ -68,8 +68,8 @@ class StartupTest {
         MonitorConfig told =
                 config(Map.of("pgbaton.vantage", "a", "pgbaton.advertised-address", "m1:80"));
         // When
-        String derived = Startup.advertised(silent, false, "127.0.0.51", 8081);
-        String given = Startup.advertised(told, false, "127.0.0.51", 8081);
+        String derived = Startup.advertisedAddress(silent, false, "127.0.0.51", 8081);
+        String given = Startup.advertisedAddress(told, false, "127.0.0.51", 8081);
         // Then
         assertThat(derived).isEqualTo("127.0.0.51:8081");
         assertThat(given).isEqualTo("m1:80");
@@ -87,8 +87,8 @@ class StartupTest {
                                 "pgbaton.advertised-address",
                                 "https://m1.example.org"));
         // When
-        String derived = Startup.advertised(silent, true, "127.0.0.51", 8081);
-        String given = Startup.advertised(proxied, false, "127.0.0.51", 8081);
+        String derived = Startup.advertisedAddress(silent, true, "127.0.0.51", 8081);
+        String given = Startup.advertisedAddress(proxied, false, "127.0.0.51", 8081);
         // Then
         assertThat(derived).isEqualTo("https://127.0.0.51:8081");
         assertThat(given).isEqualTo("https://m1.example.org");

@@ -110,8 +110,8 @@ public final class Lab implements AutoCloseable {
             if (plan.has(LabPlan.Extra.NAMES)) {
                 lab.dns = DnsServer.start(run, lab.hostsByAddress());
             }
-            lab.putApart();
-            KernelWorkers.goFirst();
+            lab.assignRegions();
+            KernelWorkers.raisePriority();
             lab.restartScript().write(lab.processes);
             lab.starting.everything(lab.servers, lab.cgroups, progress);
             return lab;
@@ -142,7 +142,7 @@ public final class Lab implements AutoCloseable {
         return Objects.requireNonNull(dns, "this lab has no name servers");
     }
 
-    private void putApart() {
+    private void assignRegions() {
         boolean twoSites = plan.has(LabPlan.Extra.TWO_SITES);
         if (plan.roundTrip() > 0 || twoSites) {
             Map<String, Set<String>> addresses = new LinkedHashMap<>();
@@ -268,7 +268,7 @@ public final class Lab implements AutoCloseable {
      * #healAll()}. New connections are blocked first, because the standby may be reconnecting at
      * this moment.
      */
-    public void starve(String standby, String primary) {
+    public void blockReplication(String standby, String primary) {
         cutBetween(standby, primary);
         walStreamPorts(primary, standby).forEach(firewall::cutPort);
     }
@@ -519,6 +519,6 @@ public final class Lab implements AutoCloseable {
             distance().close();
         }
         run.withdraw();
-        run.tidy();
+        run.deleteDataAndOldRuns();
     }
 }

@@ -54,13 +54,13 @@ public final class LabSites {
                                         site.has(server.host()) && lab.pid(server.name()).isEmpty())
                         .toList();
         down.stream()
-                .filter(server -> server.foundation() && !(server instanceof PostgresServer))
+                .filter(server -> server.isInfrastructure() && !(server instanceof PostgresServer))
                 .forEach(starting::again);
         down.stream()
                 .filter(PostgresServer.class::isInstance)
                 .map(Server::name)
                 .forEach(lab::restart);
-        down.stream().filter(server -> !server.foundation()).forEach(starting::again);
+        down.stream().filter(server -> !server.isInfrastructure()).forEach(starting::again);
     }
 
     /** Drops all packets between the sites, including those of open connections. */

@@ -87,8 +87,8 @@ final class LabStart {
                 "the process that holds the network namespace",
                 () -> processes.startNetworkHolder(run.log("network")),
                 () -> cgroups.network().populated());
-        List<Server> foundations = all.stream().filter(Server::foundation).toList();
-        List<Server> services = all.stream().filter(server -> !server.foundation()).toList();
+        List<Server> foundations = all.stream().filter(Server::isInfrastructure).toList();
+        List<Server> services = all.stream().filter(server -> !server.isInfrastructure()).toList();
         together(foundations, progress);
         awaitStreams(servers.postgres());
         together(services, progress);
@@ -207,7 +207,7 @@ final class LabStart {
         Await.until(
                 server.name() + " to be ready (log: " + RunFolder.seenFromOutside(log) + ")",
                 server.patience(),
-                server.foundation() ? OFTEN : SELDOM,
+                server.isInfrastructure() ? OFTEN : SELDOM,
                 () -> {
                     if (!process.isAlive()) {
                         throw died(server, log);

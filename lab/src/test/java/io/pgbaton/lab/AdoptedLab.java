@@ -82,7 +82,7 @@ public sealed class AdoptedLab
             return;
         }
         try {
-            new Repair(lab()).everything();
+            new Repair(lab()).repairAll();
         } catch (LabFailure e) {
             beyondRepair = e;
             throw e;

@@ -28,7 +28,7 @@ final class Repair {
      *
      * @throws LabFailure if the cluster does not become healthy
      */
-    void everything() {
+    void repairAll() {
         lab.healAll();
         lab.hosts().stream().filter(h -> lab.state(h) == HostState.FROZEN).forEach(lab::thaw);
         List<String> nodes = lab.nodes().stream().map(PostgresServer::name).toList();

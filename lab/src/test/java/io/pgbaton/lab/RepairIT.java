@@ -36,7 +36,7 @@ class RepairIT {
         lab.kill(primary);
 
         // When
-        new Repair(lab).everything();
+        new Repair(lab).repairAll();
 
         // Then
         Health.await(lab);

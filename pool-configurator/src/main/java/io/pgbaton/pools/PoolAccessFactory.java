@@ -14,7 +14,7 @@ import io.pgbaton.pools.adapter.pgpool.PcpPgpool;
 import io.pgbaton.pools.adapter.pgpool.SessionThroughPgpool;
 import io.pgbaton.pools.adapter.store.StoredClaim;
 import io.pgbaton.pools.adapter.store.StoredMaintenance;
-import io.pgbaton.pools.reconcile.Maintenance;
+import io.pgbaton.pools.reconcile.ManualChanges;
 import io.pgbaton.pools.reconcile.PoolAccess;
 import io.pgbaton.pools.reconcile.PoolIdentity;
 import java.util.Objects;
@@ -32,7 +32,7 @@ record PoolAccessFactory(NodeDialer dialer, Store store, PoolsConfig config, Run
         Pool pool = identity.spec();
         Role user = Objects.requireNonNull(pool.credentials());
         NodeAddress admin = new NodeAddress(pool.name(), pool.host(), pool.adminPort());
-        Maintenance maintenance =
+        ManualChanges maintenance =
                 new StoredMaintenance(
                         store, Key.byHand(identity.cluster(), pool.name()), config.instance());
         return switch (pool.type()) {
@@ -41,7 +41,8 @@ record PoolAccessFactory(NodeDialer dialer, Store store, PoolsConfig config, Run
         };
     }
 
-    private PoolAccess pgbouncer(Pool pool, NodeAddress admin, Role user, Maintenance maintenance) {
+    private PoolAccess pgbouncer(
+            Pool pool, NodeAddress admin, Role user, ManualChanges maintenance) {
         Login login = new Login(user, "pgbouncer", NAME, false);
         return new PoolAccess.OfPgBouncer(
                 new PgBouncerConsole(admin, login, dialer, config.pause().bound(), onLost),
@@ -51,7 +52,7 @@ record PoolAccessFactory(NodeDialer dialer, Store store, PoolsConfig config, Run
     }
 
     private PoolAccess pgpool(
-            PoolIdentity identity, NodeAddress admin, Role user, Maintenance maintenance) {
+            PoolIdentity identity, NodeAddress admin, Role user, ManualChanges maintenance) {
         Pool pool = identity.spec();
         Role reader = Objects.requireNonNull(identity.reader());
         SessionThroughPgpool sessions =

@@ -107,7 +107,8 @@ final class PoolHosts implements AutoCloseable {
                             .map(known -> known.server(node.name()))
                             .map(ServerInstance::peer));
         }
-        wanted.keySet().removeIf(host -> ServerAddress.literal(host) || host.equals("localhost"));
+        wanted.keySet()
+                .removeIf(host -> ServerAddress.isIpLiteral(host) || host.equals("localhost"));
         return wanted;
     }
 
@@ -145,7 +146,7 @@ final class PoolHosts implements AutoCloseable {
                                             name,
                                             previous.get(name),
                                             peer.orElse(null),
-                                            resolver.known(name),
+                                            resolver.cachedAddresses(name),
                                             resolver.resolves(name))
                                     .ifPresent(entries::add));
         }

@@ -16,7 +16,7 @@ import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.pools.adapter.http.MeasuredPool;
 import io.pgbaton.pools.adapter.store.StoredEpochs;
 import io.pgbaton.pools.adapter.store.StoredPauses;
-import io.pgbaton.pools.adapter.store.StoredPoolBehind;
+import io.pgbaton.pools.adapter.store.StoredViaPool;
 import io.pgbaton.pools.reconcile.PoolAccess;
 import io.pgbaton.pools.reconcile.PoolFleet;
 import io.pgbaton.pools.reconcile.PoolIdentity;
@@ -82,7 +82,7 @@ public class PoolsService {
         ClusterFeed views =
                 new ClusterFeed(
                         opened,
-                        ClusterHosts.keptBefore(
+                        ClusterHosts.cachingListener(
                                 view -> {
                                     hosts.accept(view);
                                     pools.accept(view);
@@ -137,7 +137,7 @@ public class PoolsService {
                                 access,
                                 via == null
                                         ? null
-                                        : new StoredPoolBehind(
+                                        : new StoredViaPool(
                                                 opened, Key.pool(identity.cluster(), via)),
                                 new StoredEpochs(
                                         opened,

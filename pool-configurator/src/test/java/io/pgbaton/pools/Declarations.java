@@ -1,8 +1,8 @@
 package io.pgbaton.pools;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
@@ -107,7 +107,7 @@ public final class Declarations {
                                 topology.primary(),
                                 "a test",
                                 AT)
-                        .in(RecoveryPhase.REVOKING);
+                        .withPhase(RecoveryPhase.REVOKING);
         return this;
     }
 
@@ -136,8 +136,8 @@ public final class Declarations {
                 null);
     }
 
-    private static DurabilityRule rule(long epoch, String primary) {
-        return new DurabilityRule(
+    private static QuorumRule rule(long epoch, String primary) {
+        return new QuorumRule(
                 new Epoch(epoch), primary, new TreeSet<>(List.of("other-" + primary)), 1);
     }
 

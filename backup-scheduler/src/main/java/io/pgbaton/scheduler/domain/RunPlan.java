@@ -41,12 +41,12 @@ public record RunPlan(
     public sealed interface Step {
 
         /** No run is due, so the scheduler does nothing. */
-        record Rest() implements Step {}
+        record Idle() implements Step {}
 
         /**
          * Records the time from which a new schedule applies. Earlier scheduled times are ignored.
          */
-        record Note(Instant from) implements Step {}
+        record StartSchedule(Instant from) implements Step {}
 
         /**
          * Starts a run for a scheduled time that has arrived. The time is marked as handled in the
@@ -82,22 +82,22 @@ public record RunPlan(
 
     /** Returns the step to take at the given time. */
     public Step next(Instant now) {
-        if (run != null && !run.over()) {
+        if (run != null && !run.hasEnded()) {
             return unfinished(run, now);
         }
         if (bare) {
             return new Step.Due(now, false);
         }
         if (schedule == null) {
-            return new Step.Rest();
+            return new Step.Idle();
         }
         // If a clock was temporarily ahead, the time marked as handled may be in the future.
         if (served == null || served.isAfter(now.plus(SKEW))) {
-            return new Step.Note(now);
+            return new Step.StartSchedule(now);
         }
-        Optional<Instant> full = schedule.since(served, now);
+        Optional<Instant> full = schedule.latestDueBetween(served, now);
         Optional<Instant> less =
-                incremental == null ? Optional.empty() : incremental.since(served, now);
+                incremental == null ? Optional.empty() : incremental.latestDueBetween(served, now);
         // A full backup satisfies both schedules. If the last full backup failed, the next one is
         // full too.
         boolean owed = run != null && run.state() == BackupRun.State.FAILED && !run.incremental();
@@ -105,7 +105,7 @@ public record RunPlan(
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .<Step>map(at -> new Step.Due(at, full.isEmpty() && !owed))
-                .orElseGet(Step.Rest::new);
+                .orElseGet(Step.Idle::new);
     }
 
     private static Step unfinished(BackupRun run, Instant now) {
@@ -121,7 +121,7 @@ public record RunPlan(
                         && ended != null
                         && !ended.isAfter(now)
                         && now.isBefore(ended.plus(PAUSE))
-                ? new Step.Rest()
+                ? new Step.Idle()
                 : new Step.Begin(run);
     }
 }

@@ -1,9 +1,9 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchiveNeeds;
 import io.pgbaton.backup.ArchiverState;
+import io.pgbaton.backup.ArchivingRequirements;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.FollowingSide;
+import io.pgbaton.backup.InactiveSideArchiving;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.Backup;
@@ -46,8 +46,8 @@ final class ArchiveWatch implements Runnable {
 
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
-    private final Function<Backup, ArchivedSide> begin;
-    private final Map<Backup, ArchivedSide> sides = new HashMap<>();
+    private final Function<Backup, ArchivingTracker> begin;
+    private final Map<Backup, ArchivingTracker> sides = new HashMap<>();
 
     /**
      * Creates the monitor.
@@ -62,14 +62,14 @@ final class ArchiveWatch implements Runnable {
             Function<Backup, BackupTool> tools) {
         this.context = context;
         this.view = view;
-        this.begin = backup -> new ArchivedSide(context, backup, nanos, tools);
+        this.begin = backup -> new ArchivingTracker(context, backup, nanos, tools);
     }
 
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                view.get().ifPresent(this::look);
+                view.get().ifPresent(this::check);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "WAL archiving check failed cluster=%s", context.cluster());
             }
@@ -78,39 +78,39 @@ final class ArchiveWatch implements Runnable {
     }
 
     /** Checks archiving once, for the given cluster state. */
-    void look(ClusterView now) {
-        if (now.follows()) {
+    void check(ClusterView now) {
+        if (now.hasRemotePrimary()) {
             // Only the active site archives and takes backups, so nothing here could resolve these.
             sides.clear();
-            List.of(ALERT, BackupJob.ALERT, DrillJob.ALERT, HoleWatch.ALERT)
+            List.of(ALERT, BackupJob.ALERT, DrillJob.ALERT, WalGapMonitor.ALERT)
                     .forEach(context::clear);
             return;
         }
         ClusterSpec spec = now.spec();
         Backup backup = spec == null ? null : spec.backup();
-        if (spec == null || backup == null || now.topology() == null || now.unsettled()) {
+        if (spec == null || backup == null || now.topology() == null || now.lacksStablePrimary()) {
             return;
         }
         MajorUpgrade order = now.majorUpgrade() == null ? null : now.majorUpgrade().value();
         ClusterSpec other =
                 order != null && FOLLOWS.contains(order.state())
-                        ? ClusterSpecReader.stored(order.file())
+                        ? ClusterSpecReader.readStored(order.file())
                         : null;
         Backup follows = other == null ? null : other.backup();
         sides.keySet().removeIf(known -> !known.equals(backup) && !known.equals(follows));
         String primary = now.topology().value().primary();
         Optional<ArchiverState> state = serving(spec, backup, primary);
         if (order != null && other != null && follows != null && state.isPresent()) {
-            following(other, follows, order.first(), primary, state.get().command());
+            checkInactiveSide(other, follows, order.first(), primary, state.get().command());
         }
         tell();
     }
 
     private Optional<ArchiverState> serving(ClusterSpec spec, Backup backup, String primary) {
-        ArchivedSide side = sides.computeIfAbsent(backup, begin);
+        ArchivingTracker side = sides.computeIfAbsent(backup, begin);
         side.prepare(spec, primary, false);
-        Optional<ArchiverState> state = ask(spec, primary, ArchiveNeeds.RESTART);
-        state.ifPresent(known -> side.note(primary, known));
+        Optional<ArchiverState> state = ask(spec, primary, ArchivingRequirements.RESTART);
+        state.ifPresent(known -> side.recordArchiverState(primary, known));
         return state;
     }
 
@@ -119,29 +119,29 @@ final class ArchiveWatch implements Runnable {
      *
      * @param taken the {@code archive_command} of the active side, which this side must not share
      */
-    private void following(
+    private void checkInactiveSide(
             ClusterSpec spec, Backup backup, String primary, String serving, String taken) {
         Optional<ArchiverState> state = ask(spec, primary, "restart PostgreSQL on that host");
         if (state.isEmpty()) {
             return;
         }
-        ArchivedSide side = sides.computeIfAbsent(backup, begin);
-        if (state.get().hindrance() == null && state.get().command().equals(taken)) {
-            side.note(
+        ArchivingTracker side = sides.computeIfAbsent(backup, begin);
+        if (state.get().misconfiguration() == null && state.get().command().equals(taken)) {
+            side.recordArchiverState(
                     primary,
                     state.get()
-                            .hinderedBy(
+                            .withBlocker(
                                     "archive_command on %s is the same as on %s; change it to archive to a separate location: %s"
                                             .formatted(primary, serving, place(backup))));
             return;
         }
         if (side.prepare(spec, primary, true)) {
-            side.does(
+            side.tryStep(
                     () ->
-                            FollowingSide.letArchive(
+                            InactiveSideArchiving.permitArchiving(
                                     context.dialer(), spec, primary, BackupContext.TIMEOUT));
         }
-        side.note(primary, state.get());
+        side.recordArchiverState(primary, state.get());
     }
 
     private static String place(Backup backup) {
@@ -152,19 +152,19 @@ final class ArchiveWatch implements Runnable {
     }
 
     private Optional<ArchiverState> ask(ClusterSpec spec, String node, String restart) {
-        return ArchiverState.ask(context.dialer(), spec, node, restart, BackupContext.TIMEOUT);
+        return ArchiverState.query(context.dialer(), spec, node, restart, BackupContext.TIMEOUT);
     }
 
     private void tell() {
         List<String> troubles =
                 sides.values().stream()
-                        .map(ArchivedSide::trouble)
+                        .map(ArchivingTracker::failureReason)
                         .filter(Objects::nonNull)
                         .sorted()
                         .toList();
         if (!troubles.isEmpty()) {
             context.alert(ALERT, String.join("; ", troubles));
-        } else if (sides.values().stream().allMatch(ArchivedSide::well)) {
+        } else if (sides.values().stream().allMatch(ArchivingTracker::isHealthy)) {
             context.clear(ALERT);
         }
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchiveNeeds;
+import io.pgbaton.backup.ArchivingRequirements;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
 import io.pgbaton.backup.DamagedPages;
 import io.pgbaton.backup.FirstCheckpoint;
 import io.pgbaton.backup.PrimaryServer;
@@ -35,10 +35,11 @@ final class BackupJob implements Job {
             ClusterSpec spec, Topology topology, BackupRun run, Consumer<String> progress) {
         Backup backup = Objects.requireNonNull(spec.backup());
         PrimaryServer primary =
-                PrimaryServer.ask(
+                PrimaryServer.query(
                         context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT);
         // WAL-G would copy a primary that does not archive, and report success.
-        ArchiveNeeds.require(context.dialer(), spec, primary.node(), BackupContext.TIMEOUT);
+        ArchivingRequirements.require(
+                context.dialer(), spec, primary.node(), BackupContext.TIMEOUT);
         BackupTool tool = BackupTool.of(backup);
         tool.check();
         FirstCheckpoint.await(
@@ -53,13 +54,13 @@ final class BackupJob implements Job {
                 new RepositoryBackup(
                         context, spec, topology, primary, standby(spec, topology), run, progress);
         List<String> taken = new ArrayList<>();
-        BackupTrouble trouble = null;
+        BackupException trouble = null;
         for (BackupTool repository : tool.repositories()) {
             try {
-                taken.add(taking.into(repository));
+                taken.add(taking.backUpInto(repository));
             } catch (DamagedPages e) {
                 throw e;
-            } catch (BackupTrouble e) {
+            } catch (BackupException e) {
                 // Continue, so that the other repositories still get a backup.
                 trouble = trouble == null ? e : trouble;
             }
@@ -68,19 +69,19 @@ final class BackupJob implements Job {
             throw trouble;
         }
         context.clear(ALERT);
-        context.clear(HoleWatch.ALERT);
+        context.clear(WalGapMonitor.ALERT);
         return run.done(context.clock().instant(), String.join(", ", taken), null);
     }
 
     private @Nullable StandbyServer standby(ClusterSpec spec, Topology topology) {
         return Objects.requireNonNull(spec.backup()).from() == Backup.Source.STANDBY
-                ? StandbyServer.spare(context.dialer(), spec, topology, BackupContext.TIMEOUT)
+                ? StandbyServer.findSpare(context.dialer(), spec, topology, BackupContext.TIMEOUT)
                         .orElse(null)
                 : null;
     }
 
     @Override
-    public void failed(BackupRun run, String why) {
+    public void reportFailure(BackupRun run, String why) {
         Instant now = context.clock().instant();
         context.events()
                 .accept(new BackupFailed(context.cluster(), run.author(), run.tries(), why, now));

@@ -1,10 +1,10 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.ArchiverWait;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
-import io.pgbaton.backup.CopyFolder;
-import io.pgbaton.backup.CopyPages;
+import io.pgbaton.backup.CopyVerifier;
+import io.pgbaton.backup.DrillDirectory;
 import io.pgbaton.backup.Heartbeats;
 import io.pgbaton.backup.Restore;
 import io.pgbaton.backup.Restored;
@@ -47,27 +47,27 @@ final class DrillJob implements Job {
                         progress,
                         new ArchiverWait(
                                 context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT));
-        List<BackupRun.Proof> proofs = new ArrayList<>();
+        List<BackupRun.DrillResult> proofs = new ArrayList<>();
         for (BackupTool repository : restore.repositories()) {
-            try (CopyFolder folder = CopyFolder.in(context.drills())) {
-                Restored copy = restore.from(repository, folder.data(), null);
+            try (DrillDirectory folder = DrillDirectory.createIn(context.drills())) {
+                Restored copy = restore.restoreFrom(repository, folder.data(), null);
                 progress.accept("verifying all pages");
-                CopyPages.check(copy);
+                CopyVerifier.check(copy);
                 proofs.add(proved(copy, last));
             }
         }
         context.clear(ALERT);
         return run.done(
                 context.clock().instant(),
-                proofs.stream().map(BackupRun.Proof::backup).collect(Collectors.joining(", "))
+                proofs.stream().map(BackupRun.DrillResult::backup).collect(Collectors.joining(", "))
                         + " can be restored",
                 proofs.getFirst());
     }
 
-    private BackupRun.Proof proved(Restored copy, Instant last) {
+    private BackupRun.DrillResult proved(Restored copy, Instant last) {
         Instant newest = copy.heartbeat();
         if (newest == null) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "the restored copy of backup "
                             + copy.backup()
                             + " starts, but contains no health-monitor heartbeat");
@@ -81,11 +81,11 @@ final class DrillJob implements Job {
                                 lost.toMillis(),
                                 copy.took().toMillis(),
                                 context.clock().instant()));
-        return new BackupRun.Proof(copy.backup(), newest, lost, copy.took());
+        return new BackupRun.DrillResult(copy.backup(), newest, lost, copy.took());
     }
 
     @Override
-    public void failed(BackupRun run, String why) {
+    public void reportFailure(BackupRun run, String why) {
         Instant now = context.clock().instant();
         context.events().accept(new DrillFailed(context.cluster(), why, now));
         context.alert(ALERT, why);

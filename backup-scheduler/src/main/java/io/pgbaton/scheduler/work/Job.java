@@ -14,10 +14,10 @@ interface Job {
      * @param run the run's record at its start
      * @param progress receives a description of the current step, for display to a waiting user
      * @return the record of the completed run
-     * @throws io.pgbaton.backup.BackupTrouble if the run fails
+     * @throws io.pgbaton.backup.BackupException if the run fails
      */
     BackupRun run(ClusterSpec spec, Topology topology, BackupRun run, Consumer<String> progress);
 
     /** Reports that the run has failed and will not be retried. */
-    void failed(BackupRun run, String why);
+    void reportFailure(BackupRun run, String why);
 }

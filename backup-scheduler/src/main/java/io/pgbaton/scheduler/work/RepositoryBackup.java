@@ -1,13 +1,13 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
 import io.pgbaton.backup.DamagedPages;
-import io.pgbaton.backup.PrimaryLog;
 import io.pgbaton.backup.PrimaryServer;
+import io.pgbaton.backup.PrimaryWalState;
 import io.pgbaton.backup.Repository;
+import io.pgbaton.backup.StandbyBackupException;
 import io.pgbaton.backup.StandbyServer;
-import io.pgbaton.backup.StandbyTrouble;
 import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.Topology;
@@ -41,7 +41,7 @@ record RepositoryBackup(
      * Takes the backup into one repository. Returns a summary that names the backup and explains
      * any difference from the requested type or source.
      */
-    String into(BackupTool tool) {
+    String backUpInto(BackupTool tool) {
         String place = tool.repository().isEmpty() ? "" : " in " + tool.repository();
         if (run.tries() > 1) {
             Optional<TakenBackup> before = ofEarlierTry(tool);
@@ -57,7 +57,7 @@ record RepositoryBackup(
         if (run.incremental() && taken.full()) {
             remarks.add("a full backup, because there is no usable base for an incremental one");
         }
-        String besides = remove(tool, repository);
+        String besides = expireOldBackups(tool, repository);
         tell(taken);
         String label = taken.label() + " of " + source + place;
         return label
@@ -75,21 +75,21 @@ record RepositoryBackup(
     /** Runs the backup tool, and returns the name of the node whose files were copied. */
     private String copy(BackupTool tool, String place, List<String> remarks) {
         boolean incremental = run.incremental() && read(tool).hasBase();
-        if (standby != null && damagedLast(tool.list())) {
+        if (standby != null && isLatestBackupDamaged(tool.list())) {
             remarks.add("taken from the primary, because the last backup has damaged pages");
         } else if (standby != null) {
             try {
                 progress.accept("copying the standby " + standby.node() + place);
-                tool.take(primary, standby, incremental);
+                tool.takeBackup(primary, standby, incremental);
                 return standby.node();
-            } catch (StandbyTrouble e) {
+            } catch (StandbyBackupException e) {
                 remarks.add("taken from the primary, because " + e.getMessage());
             }
         } else if (Objects.requireNonNull(spec.backup()).from() == Backup.Source.STANDBY) {
             remarks.add("taken from the primary, because no standby is suitable");
         }
         progress.accept("copying " + primary.node() + place);
-        tool.take(primary, null, incremental);
+        tool.takeBackup(primary, null, incremental);
         return primary.node();
     }
 
@@ -97,14 +97,14 @@ record RepositoryBackup(
      * Returns whether the latest backup has damaged pages. They may have come from the standby that
      * would be copied again, whereas the primary has its own files.
      */
-    private static boolean damagedLast(List<TakenBackup> backups) {
+    private static boolean isLatestBackupDamaged(List<TakenBackup> backups) {
         return !backups.isEmpty() && !backups.getLast().sound();
     }
 
     private Repository read(BackupTool tool) {
         return Repository.read(
                 tool,
-                PrimaryLog.ask(
+                PrimaryWalState.query(
                         context.dialer(),
                         spec,
                         topology.primary(),
@@ -119,8 +119,8 @@ record RepositoryBackup(
     private void requireUsable(
             TakenBackup taken, Repository repository, BackupTool tool, String source) {
         if (!taken.sound()) {
-            List<String> files = tool.damaged(taken);
-            List<TakenBackup> useless = repository.useless();
+            List<String> files = tool.damagedFiles(taken);
+            List<TakenBackup> useless = repository.unusable();
             String what =
                     "backup %s is unusable because %s has damaged pages%s; older backups are kept (%d unusable backups occupy %d MB)"
                             .formatted(
@@ -136,7 +136,7 @@ record RepositoryBackup(
                     : DamagedPages.ofStandby(what, source);
         }
         if (!repository.usable().contains(taken)) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     taken.label()
                             + " cannot be restored: WAL that it needs is missing from the repository");
         }
@@ -146,13 +146,13 @@ record RepositoryBackup(
      * Deletes the backups that are past retention. Returns an error message, or an empty string on
      * success; a failure here does not invalidate the new backup.
      */
-    private String remove(BackupTool tool, Repository repository) {
+    private String expireOldBackups(BackupTool tool, Repository repository) {
         try {
             repository
                     .oldestKept(Objects.requireNonNull(spec.backup()).keep())
                     .ifPresent(tool::removeBefore);
             return "";
-        } catch (BackupTrouble e) {
+        } catch (BackupException e) {
             return String.valueOf(e.getMessage());
         }
     }

@@ -3,8 +3,8 @@ package io.pgbaton.scheduler.work;
 import io.pgbaton.backup.BackupTool;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.LeaderElection;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class SchedulerElection implements AutoCloseable {
             Store store,
             String id,
             String address,
-            Function<Fence, BackupContext> context,
+            Function<LeaderGuard, BackupContext> context,
             Supplier<Optional<ClusterView>> view) {
         this.election =
                 new LeaderElection(
@@ -63,25 +63,25 @@ public final class SchedulerElection implements AutoCloseable {
      */
     private static final class Terms implements LeaderElection.Listener {
 
-        private final Function<Fence, BackupContext> contexts;
+        private final Function<LeaderGuard, BackupContext> contexts;
         private final Supplier<Optional<ClusterView>> view;
         private final List<Thread> threads = new ArrayList<>();
         private @Nullable BackupContext context;
 
-        Terms(Function<Fence, BackupContext> contexts, Supplier<Optional<ClusterView>> view) {
+        Terms(Function<LeaderGuard, BackupContext> contexts, Supplier<Optional<ClusterView>> view) {
             this.contexts = contexts;
             this.view = view;
         }
 
         @Override
-        public void onElected(Fence fence, Lease lease) {
+        public void onElected(LeaderGuard fence, Lease lease) {
             BackupContext fresh = contexts.apply(fence);
             context = fresh;
             begin("backups-" + fresh.cluster(), new SchedulerTerm(fresh, view, fence));
             begin(
                     "archive-" + fresh.cluster(),
                     new ArchiveWatch(fresh, view, System::nanoTime, BackupTool::of));
-            begin("log-" + fresh.cluster(), new HoleWatch(fresh, view));
+            begin("log-" + fresh.cluster(), new WalGapMonitor(fresh, view));
         }
 
         private void begin(String name, Runnable work) {

@@ -1,7 +1,7 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
 import io.pgbaton.backup.DamagedPages;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
@@ -9,7 +9,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.scheduler.domain.RunPlan;
@@ -34,13 +34,13 @@ final class SchedulerTerm implements Runnable {
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
     private final StoredRuns runs;
-    private final NewPlace places;
+    private final NewRepositoryLocation places;
     private final Map<RunKind, Job> jobs = new EnumMap<>(RunKind.class);
 
-    SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, Fence fence) {
+    SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard fence) {
         this.context = context;
         this.view = view;
-        this.places = new NewPlace(BackupTool::of, context.clock());
+        this.places = new NewRepositoryLocation(BackupTool::of, context.clock());
         this.runs = new StoredRuns(context.store(), context.cluster(), fence);
         jobs.put(RunKind.BACKUP, new BackupJob(context));
         jobs.put(RunKind.DRILL, new DrillJob(context));
@@ -51,8 +51,8 @@ final class SchedulerTerm implements Runnable {
         LOG.infof("started managing backups cluster=%s", context.cluster());
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                view.get().ifPresent(this::look);
-            } catch (StoredRuns.Overtaken | StoreUnavailable e) {
+                view.get().ifPresent(this::startDueRuns);
+            } catch (StoredRuns.WriteConflict | StoreUnavailable e) {
                 LOG.debugf(
                         "will retry the schedule check cluster=%s cause=%s",
                         context.cluster(), e.getMessage());
@@ -68,49 +68,55 @@ final class SchedulerTerm implements Runnable {
      * Starts any run that is due, except during a failover, switchover or in-place restore, or at a
      * standby site.
      */
-    private void look(ClusterView now) {
+    private void startDueRuns(ClusterView now) {
         ClusterSpec spec = now.spec();
         Versioned<Topology> topology = now.topology();
         Backup backup = spec == null ? null : spec.backup();
-        if (spec == null || backup == null || topology == null || now.unsettled()) {
+        if (spec == null || backup == null || topology == null || now.lacksStablePrimary()) {
             return;
         }
         for (RunKind kind : RunKind.values()) {
-            boolean bare = kind == RunKind.BACKUP && places.bare(backup, now.majorUpgrade());
+            boolean bare =
+                    kind == RunKind.BACKUP && places.needsFirstBackup(backup, now.majorUpgrade());
             serve(kind, spec, topology.value(), runs.plan(kind, backup, bare));
         }
     }
 
     private void serve(RunKind kind, ClusterSpec spec, Topology topology, RunPlan plan) {
         switch (plan.next(context.clock().instant())) {
-            case RunPlan.Step.Rest() -> {}
-            case RunPlan.Step.Note(var from) -> runs.note(kind, from);
+            case RunPlan.Step.Idle() -> {}
+            case RunPlan.Step.StartSchedule(var from) -> runs.storeScheduleStart(kind, from);
             case RunPlan.Step.Due(var at, boolean incremental) ->
-                    begin(kind, spec, topology, runs.due(kind, at, incremental));
+                    begin(kind, spec, topology, runs.createScheduledRun(kind, at, incremental));
             case RunPlan.Step.Begin(var run) -> begin(kind, spec, topology, run);
             case RunPlan.Step.GiveUp(var run, String why) -> giveUp(kind, run, why);
         }
     }
 
     private void begin(RunKind kind, ClusterSpec spec, Topology topology, BackupRun asked) {
-        BackupRun run = runs.write(kind, asked.begun(context.clock().instant()));
+        BackupRun run = runs.write(kind, asked.withNextAttempt(context.clock().instant()));
         if (kind == RunKind.BACKUP) {
-            places.begun();
+            places.markBackupStarted();
         }
-        LOG.infof("%s started cluster=%s try=%d", kind.word(), context.cluster(), run.tries());
+        LOG.infof("%s started cluster=%s try=%d", kind.label(), context.cluster(), run.tries());
         try {
             BackupRun done =
-                    job(kind).run(spec, topology, run, doing -> runs.write(kind, run.at(doing)));
+                    job(kind)
+                            .run(
+                                    spec,
+                                    topology,
+                                    run,
+                                    doing -> runs.write(kind, run.withActivity(doing)));
             runs.write(kind, done);
-            LOG.infof("%s done cluster=%s %s", kind.word(), context.cluster(), done.answer());
+            LOG.infof("%s done cluster=%s %s", kind.label(), context.cluster(), done.answer());
         } catch (DamagedPages e) {
             LOG.warnf(
                     "%s failed because of damaged pages cluster=%s cause=%s",
-                    kind.word(), context.cluster(), e.getMessage());
+                    kind.label(), context.cluster(), e.getMessage());
             giveUp(kind, run, String.valueOf(e.getMessage()));
-        } catch (BackupTrouble e) {
+        } catch (BackupException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                failed(kind, topology, run, String.valueOf(e.getMessage()));
+                handleFailure(kind, topology, run, String.valueOf(e.getMessage()));
             }
         }
     }
@@ -119,11 +125,11 @@ final class SchedulerTerm implements Runnable {
      * Retries or fails a run after an error. A manual run fails at once, because a user is waiting
      * for it, unless the primary has changed in the meantime.
      */
-    private void failed(RunKind kind, Topology topology, BackupRun run, String why) {
-        LOG.warnf("%s failed cluster=%s cause=%s", kind.word(), context.cluster(), why);
+    private void handleFailure(RunKind kind, Topology topology, BackupRun run, String why) {
+        LOG.warnf("%s failed cluster=%s cause=%s", kind.label(), context.cluster(), why);
         boolean moved = view.get().filter(now -> movedSince(topology, now)).isPresent();
         if ((run.scheduled() || moved) && run.tries() < RunPlan.TRIES) {
-            runs.write(kind, run.again(context.clock().instant(), why));
+            runs.write(kind, run.awaitingRetry(context.clock().instant(), why));
         } else {
             giveUp(kind, run, why);
         }
@@ -132,12 +138,13 @@ final class SchedulerTerm implements Runnable {
     /** A switchover interrupts a backup before its new epoch is sealed, so that counts too. */
     static boolean movedSince(Topology began, ClusterView now) {
         Versioned<Topology> sealed = now.topology();
-        return now.unsettled() || (sealed != null && !sealed.value().epoch().equals(began.epoch()));
+        return now.lacksStablePrimary()
+                || (sealed != null && !sealed.value().epoch().equals(began.epoch()));
     }
 
     private void giveUp(RunKind kind, BackupRun run, String why) {
         runs.write(kind, run.failed(context.clock().instant(), why));
-        job(kind).failed(run, why);
+        job(kind).reportFailure(run, why);
     }
 
     private Job job(RunKind kind) {

@@ -5,8 +5,8 @@ import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.scheduler.domain.RunPlan;
@@ -23,21 +23,21 @@ final class StoredRuns {
 
     private final Store store;
     private final String cluster;
-    private final Fence fence;
+    private final LeaderGuard fence;
 
     /**
      * Thrown when another scheduler has become the leader, or another process has just written the
      * same key.
      */
-    static final class Overtaken extends RuntimeException {
+    static final class WriteConflict extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Overtaken(String path) {
+        WriteConflict(String path) {
             super(path + " was changed concurrently", null, false, false);
         }
     }
 
-    StoredRuns(Store store, String cluster, Fence fence) {
+    StoredRuns(Store store, String cluster, LeaderGuard fence) {
         this.store = store;
         this.cluster = cluster;
         this.fence = fence;
@@ -52,7 +52,7 @@ final class StoredRuns {
         return RunPlan.of(
                 kind,
                 backup,
-                store.get(BackupKeys.served(cluster, kind))
+                store.get(BackupKeys.lastHandledDueTime(cluster, kind))
                         .map(served -> served.value().due())
                         .orElse(null),
                 store.get(BackupKeys.run(cluster, kind)).map(Versioned::value).orElse(null),
@@ -60,16 +60,22 @@ final class StoredRuns {
     }
 
     /** Stores the time from which the schedule applies. */
-    void note(RunKind kind, Instant from) {
-        commit(List.of(replaced(BackupKeys.served(cluster, kind), new BackupKeys.Served(from))));
+    void storeScheduleStart(RunKind kind, Instant from) {
+        commit(
+                List.of(
+                        replaced(
+                                BackupKeys.lastHandledDueTime(cluster, kind),
+                                new BackupKeys.Served(from))));
     }
 
     /** Creates the run for a scheduled time and marks that time as handled, in one transaction. */
-    BackupRun due(RunKind kind, Instant at, boolean incremental) {
+    BackupRun createScheduledRun(RunKind kind, Instant at, boolean incremental) {
         BackupRun run =
-                BackupRun.ask(UUID.randomUUID().toString(), BackupRun.SCHEDULE, at, incremental);
+                BackupRun.request(
+                        UUID.randomUUID().toString(), BackupRun.SCHEDULE, at, incremental);
         List<Change<?>> changes = new ArrayList<>();
-        changes.add(replaced(BackupKeys.served(cluster, kind), new BackupKeys.Served(at)));
+        changes.add(
+                replaced(BackupKeys.lastHandledDueTime(cluster, kind), new BackupKeys.Served(at)));
         changes.add(replaced(BackupKeys.run(cluster, kind), run));
         commit(changes);
         return run;
@@ -91,7 +97,7 @@ final class StoredRuns {
 
     private void commit(List<Change<?>> changes) {
         if (store.commit(fence, changes).isEmpty()) {
-            throw new Overtaken(changes.getFirst().key().path());
+            throw new WriteConflict(changes.getFirst().key().path());
         }
     }
 }

@@ -19,7 +19,7 @@ class RunPlanTest {
 
     @Test
     void shouldStartANewScheduleFromNow() {
-        assertThat(plan(null, null).next(NOON)).isEqualTo(new Step.Note(NOON));
+        assertThat(plan(null, null).next(NOON)).isEqualTo(new Step.StartSchedule(NOON));
     }
 
     @Test
@@ -28,7 +28,7 @@ class RunPlanTest {
         RunPlan plan = plan(NOON, null);
 
         // Then
-        assertThat(plan.next(NOON.plusSeconds(3599))).isEqualTo(new Step.Rest());
+        assertThat(plan.next(NOON.plusSeconds(3599))).isEqualTo(new Step.Idle());
         assertThat(plan.next(NOON.plusSeconds(3600)))
                 .isEqualTo(new Step.Due(NOON.plusSeconds(3600), false));
     }
@@ -43,13 +43,13 @@ class RunPlanTest {
 
         // Then
         assertThat(step).isEqualTo(new Step.Due(NOON.plusSeconds(5 * 3600), false));
-        assertThat(plan(((Step.Due) step).at(), null).next(back)).isEqualTo(new Step.Rest());
+        assertThat(plan(((Step.Due) step).at(), null).next(back)).isEqualTo(new Step.Idle());
     }
 
     @Test
     void shouldRunARequestWithoutASchedule() {
         // Given
-        BackupRun asked = BackupRun.ask("1", "ada", NOON);
+        BackupRun asked = BackupRun.request("1", "ada", NOON);
 
         // When
         Step step =
@@ -63,7 +63,7 @@ class RunPlanTest {
     @Test
     void shouldDropAnExpiredRequest() {
         // Given
-        BackupRun asked = BackupRun.ask("1", "ada", NOON);
+        BackupRun asked = BackupRun.request("1", "ada", NOON);
 
         // When
         Step step = plan(NOON, asked).next(NOON.plusSeconds(61));
@@ -75,7 +75,7 @@ class RunPlanTest {
     @Test
     void shouldRestartARunThatAPredecessorLeftUnfinished() {
         // Given
-        BackupRun left = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON);
+        BackupRun left = BackupRun.request("1", BackupRun.SCHEDULE, NOON).withNextAttempt(NOON);
 
         // When
         Step step = plan(NOON, left).next(NOON.plusSeconds(600));
@@ -87,11 +87,14 @@ class RunPlanTest {
     @Test
     void shouldPauseBetweenAttemptsAndFailAfterTheThird() {
         // Given
-        BackupRun once = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON).again(NOON, "no");
-        BackupRun thrice = once.begun(NOON).begun(NOON);
+        BackupRun once =
+                BackupRun.request("1", BackupRun.SCHEDULE, NOON)
+                        .withNextAttempt(NOON)
+                        .awaitingRetry(NOON, "no");
+        BackupRun thrice = once.withNextAttempt(NOON).withNextAttempt(NOON);
 
         // Then
-        assertThat(plan(NOON, once).next(NOON.plusSeconds(59))).isEqualTo(new Step.Rest());
+        assertThat(plan(NOON, once).next(NOON.plusSeconds(59))).isEqualTo(new Step.Idle());
         assertThat(plan(NOON, once).next(NOON.plusSeconds(60))).isEqualTo(new Step.Begin(once));
         assertThat(plan(NOON, thrice).next(NOON)).isInstanceOf(Step.GiveUp.class);
     }
@@ -102,12 +105,14 @@ class RunPlanTest {
         // Given
         Instant ahead = NOON.plus(Duration.ofDays(1000));
         BackupRun failed =
-                BackupRun.ask("1", BackupRun.SCHEDULE, ahead).begun(ahead).again(ahead, "no");
+                BackupRun.request("1", BackupRun.SCHEDULE, ahead)
+                        .withNextAttempt(ahead)
+                        .awaitingRetry(ahead, "no");
 
         // Then
-        assertThat(plan(ahead, null).next(NOON)).isEqualTo(new Step.Note(NOON));
+        assertThat(plan(ahead, null).next(NOON)).isEqualTo(new Step.StartSchedule(NOON));
         assertThat(plan(ahead, failed).next(NOON)).isEqualTo(new Step.Begin(failed));
-        assertThat(plan(NOON.plusSeconds(5), null).next(NOON)).isEqualTo(new Step.Rest());
+        assertThat(plan(NOON.plusSeconds(5), null).next(NOON)).isEqualTo(new Step.Idle());
     }
 
     @Test
@@ -123,7 +128,7 @@ class RunPlanTest {
         RunPlan plan = new RunPlan(RunKind.BACKUP, nightly, often, NOON, null, false);
 
         // Then
-        assertThat(plan.next(evening.minusSeconds(1))).isEqualTo(new Step.Rest());
+        assertThat(plan.next(evening.minusSeconds(1))).isEqualTo(new Step.Idle());
         assertThat(plan.next(evening)).isEqualTo(new Step.Due(evening, true));
         assertThat(plan.next(midnight)).isEqualTo(new Step.Due(midnight, false));
         // The missed full backup also satisfies the incremental schedule.
@@ -140,9 +145,9 @@ class RunPlanTest {
         // Given
         Schedule nightly = new Schedule("0 0 * * *", ZoneOffset.UTC);
         Instant next = NOON.plusSeconds(3600);
-        BackupRun full = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).failed(NOON, "no space");
+        BackupRun full = BackupRun.request("1", BackupRun.SCHEDULE, NOON).failed(NOON, "no space");
         BackupRun less =
-                BackupRun.ask("1", BackupRun.SCHEDULE, NOON, true).failed(NOON, "no space");
+                BackupRun.request("1", BackupRun.SCHEDULE, NOON, true).failed(NOON, "no space");
 
         // When / Then
         assertThat(new RunPlan(RunKind.BACKUP, nightly, HOURLY, NOON, full, false).next(next))
@@ -154,7 +159,7 @@ class RunPlanTest {
     @Test
     void shouldTakeAFullBackupImmediatelyIfTheClusterNoLongerHasOne() {
         // Given
-        BackupRun running = BackupRun.ask("1", BackupRun.SCHEDULE, NOON).begun(NOON);
+        BackupRun running = BackupRun.request("1", BackupRun.SCHEDULE, NOON).withNextAttempt(NOON);
 
         // When / Then
         assertThat(bare(null).next(NOON)).isEqualTo(new Step.Due(NOON, false));

@@ -71,7 +71,7 @@ class ArchiveWatchTest {
         cluster.has(ArchivingPrimary.off(true));
         lookFor(Duration.ofSeconds(90));
         cluster.has(ArchivingPrimary.good());
-        watch.look(cluster.view());
+        watch.check(cluster.view());
 
         // When
         cluster.has(ArchivingPrimary.off(true));
@@ -91,7 +91,7 @@ class ArchiveWatchTest {
 
         // When
         cluster.has(ArchivingPrimary.good());
-        watch.look(cluster.view());
+        watch.check(cluster.view());
 
         // Then
         await().until(() -> cluster.told.size() > 1);
@@ -121,7 +121,7 @@ class ArchiveWatchTest {
         await().until(() -> !cluster.told.isEmpty());
 
         // When
-        watch.look(cluster.atStandbySite());
+        watch.check(cluster.atStandbySite());
 
         // Then
         await().until(() -> cluster.told.getLast() instanceof AlertResolved);
@@ -133,9 +133,9 @@ class ArchiveWatchTest {
 
     /** Runs the archiving check at the start and at the end of the given period. */
     private void lookFor(Duration time, @Nullable MajorUpgrade upgrade) {
-        watch.look(cluster.view(upgrade));
+        watch.check(cluster.view(upgrade));
         nanos += time.toNanos();
-        watch.look(cluster.view(upgrade));
+        watch.check(cluster.view(upgrade));
     }
 
     private void assertOpened(String text) {

@@ -1,15 +1,15 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.ArchivingPrimary;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.spec.OtherSide;
+import io.pgbaton.cluster.spec.UpgradeClusterFile;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Versioned;
@@ -37,7 +37,7 @@ final class ArchivingCluster {
             new Topology(
                     new Epoch(4),
                     "pg1",
-                    new DurabilityRule(new Epoch(4), "pg1", new TreeSet<>(List.of("pg2")), 1),
+                    new QuorumRule(new Epoch(4), "pg1", new TreeSet<>(List.of("pg2")), 1),
                     null,
                     2,
                     NOON,
@@ -85,7 +85,7 @@ final class ArchivingCluster {
                 NOON,
                 17,
                 18,
-                new OtherSide(17, 18).file(file),
+                new UpgradeClusterFile(17, 18).file(file),
                 "pg2-18",
                 "pg1",
                 null,

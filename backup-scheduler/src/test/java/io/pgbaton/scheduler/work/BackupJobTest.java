@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.backup.ArchivingPrimary;
-import io.pgbaton.backup.BackupTrouble;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.cluster.domain.BackupRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +22,12 @@ class BackupJobTest {
         cluster.has(ArchivingPrimary.off(false));
         BackupJob job = new BackupJob(cluster.context);
         BackupRun run =
-                BackupRun.ask("1", "ada", ArchivingCluster.NOON).begun(ArchivingCluster.NOON);
+                BackupRun.request("1", "ada", ArchivingCluster.NOON)
+                        .withNextAttempt(ArchivingCluster.NOON);
 
         // When / Then
         assertThatThrownBy(() -> job.run(cluster.spec, cluster.topology, run, progress::add))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessage("archive_mode is not enabled on pg1; set it, then: pgbaton restart");
         assertThat(progress).isEmpty();
         assertThat(cluster.told).isEmpty();

@@ -1,10 +1,10 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
 import io.pgbaton.backup.PrimaryServer;
+import io.pgbaton.backup.StandbyBackupException;
 import io.pgbaton.backup.StandbyServer;
-import io.pgbaton.backup.StandbyTrouble;
 import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.cluster.domain.Lsn;
 import java.nio.file.Path;
@@ -56,9 +56,10 @@ final class MemoryRepository implements BackupTool {
     }
 
     @Override
-    public void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
+    public void takeBackup(
+            PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
         if (standby != null && standbysAway) {
-            throw new StandbyTrouble(standby.node(), "no route");
+            throw new StandbyBackupException(standby.node(), "no route");
         }
         add("b" + backups.size(), true, incremental ? backups.getLast().label() : null);
     }
@@ -71,7 +72,7 @@ final class MemoryRepository implements BackupTool {
     @Override
     public List<TakenBackup> list() {
         if (refusal != null) {
-            throw new BackupTrouble(refusal);
+            throw new BackupException(refusal);
         }
         return List.copyOf(backups);
     }
@@ -82,7 +83,7 @@ final class MemoryRepository implements BackupTool {
     }
 
     @Override
-    public List<String> damaged(TakenBackup backup) {
+    public List<String> damagedFiles(TakenBackup backup) {
         return List.of();
     }
 
@@ -103,7 +104,7 @@ final class MemoryRepository implements BackupTool {
     public void prepare(PrimaryServer primary) {}
 
     @Override
-    public boolean intact(String file) {
+    public boolean verifySegment(String file) {
         return true;
     }
 

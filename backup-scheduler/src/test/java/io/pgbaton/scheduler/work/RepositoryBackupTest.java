@@ -27,7 +27,7 @@ class RepositoryBackupTest {
         repository.add("full", true, null);
 
         // When
-        String told = backup(true, PG2).into(repository);
+        String told = backup(true, PG2).backUpInto(repository);
 
         // Then
         assertThat(told).isEqualTo("b1 of pg2");
@@ -42,7 +42,7 @@ class RepositoryBackupTest {
         repository.add("damaged", false, "full");
 
         // When
-        String told = backup(true, PG2).into(repository);
+        String told = backup(true, PG2).backUpInto(repository);
 
         // Then
         assertThat(told)
@@ -58,8 +58,8 @@ class RepositoryBackupTest {
         repository.loseStandbys();
 
         // When
-        String away = backup(false, PG2).into(repository);
-        String none = backup(false, null).into(repository);
+        String away = backup(false, PG2).backUpInto(repository);
+        String none = backup(false, null).backUpInto(repository);
 
         // Then
         assertThat(away)
@@ -74,11 +74,11 @@ class RepositoryBackupTest {
                 cluster.context,
                 cluster.spec,
                 cluster.topology,
-                PrimaryServer.ask(
+                PrimaryServer.query(
                         cluster.context.dialer(), cluster.spec, "pg1", BackupContext.TIMEOUT),
                 standby,
-                BackupRun.ask("1", "ada", ArchivingCluster.NOON, incremental)
-                        .begun(ArchivingCluster.NOON),
+                BackupRun.request("1", "ada", ArchivingCluster.NOON, incremental)
+                        .withNextAttempt(ArchivingCluster.NOON),
                 progress::add);
     }
 }

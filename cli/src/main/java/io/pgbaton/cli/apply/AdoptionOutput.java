@@ -1,7 +1,7 @@
 package io.pgbaton.cli.apply;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Refusal;
@@ -23,7 +23,7 @@ final class AdoptionOutput {
     }
 
     /** Reports that the command is waiting for the adoption. */
-    void waits() {
+    void printWaiting() {
         if (!top.json()) {
             top.out().println("cluster " + cluster + " stored; waiting for its adoption");
             top.out().flush();
@@ -34,9 +34,9 @@ final class AdoptionOutput {
      * Prints the result of the adoption and returns the exit status.
      *
      * @param patience how long the command waited
-     * @throws Trouble if the cluster was neither adopted nor refused in that time
+     * @throws CommandException if the cluster was neither adopted nor refused in that time
      */
-    int end(AdoptionEnd end, Duration patience) {
+    int printResult(AdoptionEnd end, Duration patience) {
         return switch (end) {
             case AdoptionEnd.Adopted(Topology topology) -> adopted(topology);
             case AdoptionEnd.Refused(Refusal refusal) -> refused(refusal);
@@ -49,7 +49,7 @@ final class AdoptionOutput {
             top.printJson(topology);
             return 0;
         }
-        if (spec.isFar(topology.primary())) {
+        if (spec.isRemote(topology.primary())) {
             top.out()
                     .println(
                             "cluster %s replicates from the other site: epoch %s, primary %s; see pgbaton site status"
@@ -63,7 +63,7 @@ final class AdoptionOutput {
                                         cluster,
                                         topology.epoch(),
                                         topology.primary(),
-                                        topology.rule().names()));
+                                        topology.rule().standbyNames()));
         return 0;
     }
 
@@ -90,8 +90,8 @@ final class AdoptionOutput {
         return 1;
     }
 
-    private Trouble late(boolean decided, Duration patience) {
-        return new Trouble(
+    private CommandException late(boolean decided, Duration patience) {
+        return new CommandException(
                 "cluster "
                         + cluster
                         + " is stored, but was neither adopted nor refused within "

@@ -1,10 +1,10 @@
 package io.pgbaton.cli.apply;
 
 import io.pgbaton.cli.Author;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cli.backup.ArchiveReport;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -123,17 +123,17 @@ public final class ApplyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (offline && (dryRun || recover != null || tool != null || site != null)) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--offline cannot be combined with --dry-run, --recover, --tool or --site, which need etcd");
         }
         if (!override.trust().nodes().isEmpty() && offline) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--offline cannot be combined with --trust, which needs the servers");
         }
         List<String> documents =
                 Documents.of(FileText.of(file, "specify the cluster file with -f"));
         if (documents.size() > 1 && top.json()) {
-            throw new Trouble(
+            throw new CommandException(
                     "%s has %d documents, but --json supports only one; apply each from a separate file"
                             .formatted(file, documents.size()));
         }
@@ -147,13 +147,13 @@ public final class ApplyCommand implements Callable<Integer> {
     private IntSupplier read(String yaml) {
         if (DocumentKind.of(yaml) == DocumentKind.RECEIVER) {
             if (tool != null) {
-                throw new Trouble(
+                throw new CommandException(
                         file
                                 + " declares a receiver, but --tool applies only to clusters; omit --tool");
             }
             ReceiverFile declared = ReceiverFile.read(yaml, file.toString());
             if (offline) {
-                return () -> new OfflineOutput(top).receiver(declared.spec().name());
+                return () -> new OfflineOutput(top).printValidReceiver(declared.spec().name());
             }
             return () ->
                     new ReceiverDeclaration(top, dryRun)
@@ -167,7 +167,7 @@ public final class ApplyCommand implements Callable<Integer> {
         String cluster = declared.spec().name();
         String named = top.namedCluster();
         if (named != null && !named.equals(cluster)) {
-            throw new Trouble(
+            throw new CommandException(
                     file
                             + " declares "
                             + cluster
@@ -176,13 +176,13 @@ public final class ApplyCommand implements Callable<Integer> {
                             + "; omit --cluster or specify the right file");
         }
         if (offline) {
-            return new OfflineOutput(top).cluster(cluster);
+            return new OfflineOutput(top).printValidCluster(cluster);
         }
-        ClusterFile placed = site == null ? declared : declared.at(site);
-        ClusterFile wanted = tool == null ? placed : placed.by(tool);
+        ClusterFile placed = site == null ? declared : declared.forSite(site);
+        ClusterFile wanted = tool == null ? placed : placed.appliedByTool(tool);
         try (Store store = top.store()) {
             return switch (wanted.check(store, recover)) {
-                case Refused refused -> throw new Trouble(refused.told());
+                case Refused refused -> throw new CommandException(refused.message());
                 case Admitted admitted -> {
                     ServerReport servers = new ServerChecks(top, admitted).run(override.trust());
                     yield dryRun ? preview(admitted) : apply(store, admitted, servers);
@@ -194,9 +194,10 @@ public final class ApplyCommand implements Callable<Integer> {
     private int apply(Store store, Admitted admitted, ServerReport servers) {
         int exit = store(store, admitted, servers);
         if (exit == 0) {
-            admitted.unwatched().ifPresent(why -> top.err().println("pgbaton: " + why));
+            admitted.missingMonitorsWarning()
+                    .ifPresent(why -> top.err().println("pgbaton: " + why));
             admitted.unverified().ifPresent(why -> top.err().println("pgbaton: " + why));
-            ArchiveReport.tell(top, admitted.before(), admitted.spec());
+            ArchiveReport.printWarnings(top, admitted.previousSpec(), admitted.spec());
         }
         return exit;
     }
@@ -204,14 +205,14 @@ public final class ApplyCommand implements Callable<Integer> {
     private int store(Store store, Admitted admitted, ServerReport servers) {
         String cluster = admitted.spec().name();
         List<String> changes = admitted.changes();
-        if (admitted.inForce() && servers.trust().nodes().isEmpty()) {
-            admitted.remember(author.name(), now());
+        if (admitted.stillApplies() && servers.trust().nodes().isEmpty()) {
+            admitted.recordToolFile(author.name(), now());
             report(cluster, "unchanged", changes, "");
             return 0;
         }
         OptionalLong revision = admitted.store(author.name(), now(), servers.trust());
         if (revision.isEmpty()) {
-            throw new Trouble(
+            throw new CommandException(
                     "the cluster file of "
                             + cluster
                             + " was changed concurrently; review the differences with apply"
@@ -231,9 +232,10 @@ public final class ApplyCommand implements Callable<Integer> {
             return 0;
         }
         AdoptionOutput output = new AdoptionOutput(top, admitted.spec());
-        output.waits();
+        output.printWaiting();
         AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, top.external()::sleep);
-        return output.end(adoption.until(revision.getAsLong(), recover != null, wait), wait);
+        return output.printResult(
+                adoption.await(revision.getAsLong(), recover != null, wait), wait);
     }
 
     private Instant now() {
@@ -242,7 +244,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private int preview(Admitted admitted) {
         ClusterSpec spec = admitted.spec();
-        ArchiveReport.tell(top, admitted.before(), spec);
+        ArchiveReport.printWarnings(top, admitted.previousSpec(), spec);
         if (admitted.adopted()) {
             List<String> changes = admitted.changes();
             String advice = changes.isEmpty() ? ": nothing differs" : "";
@@ -280,7 +282,7 @@ public final class ApplyCommand implements Callable<Integer> {
         try {
             return admitted.plan(top.external().adoption());
         } catch (UnusablePasswordFile e) {
-            throw new Trouble(
+            throw new CommandException(
                     "spec.credentials.control.passwordFile: "
                             + e.getMessage()
                             + " (--dry-run reads it on this host)",

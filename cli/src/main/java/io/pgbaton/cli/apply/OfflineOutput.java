@@ -28,12 +28,12 @@ final class OfflineOutput {
     }
 
     /** Reports a valid cluster document and returns the exit status. */
-    int cluster(String name) {
+    int printValidCluster(String name) {
         return tell("cluster", name, OF_CLUSTER);
     }
 
     /** Reports a valid receiver document and returns the exit status. */
-    int receiver(String name) {
+    int printValidReceiver(String name) {
         return tell("receiver", name, OF_RECEIVER);
     }
 

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.apply;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.ReceiverFile.Outcome;
@@ -31,7 +31,7 @@ final class ReceiverDeclaration {
      */
     int apply(ReceiverFile file, String source, String author) {
         if (top.namedCluster() != null) {
-            throw new Trouble(
+            throw new CommandException(
                     source
                             + " declares a receiver, which does not belong to a cluster; omit --cluster, and"
                             + " set spec.clusters in the file instead");
@@ -45,7 +45,7 @@ final class ReceiverDeclaration {
     private Outcome stored(ReceiverFile file, Store store, String author) {
         Optional<Outcome> outcome = file.store(store, author, top.external().clock().instant());
         if (outcome.isEmpty()) {
-            throw new Trouble(
+            throw new CommandException(
                     "receiver "
                             + file.spec().name()
                             + " was changed concurrently; run the command again");

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.apply;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.apply.Admitted;
 import io.pgbaton.operations.apply.IdentificationWait;
@@ -19,16 +19,16 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
     /**
      * Contacts the servers at new and changed addresses.
      *
-     * @throws Trouble if the file must not be stored
+     * @throws CommandException if the file must not be stored
      */
     ServerReport run(Trust trust) {
         Instant now = top.external().clock().instant();
-        Optional<String> misplaced = admitted.against(trust, now);
+        Optional<String> misplaced = admitted.trustObjection(trust, now);
         if (misplaced.isPresent()) {
-            throw new Trouble(misplaced.get());
+            throw new CommandException(misplaced.get());
         }
         ServerReport report =
-                admitted.servers(trust, now)
+                admitted.serversToCheck(trust, now)
                         .map(
                                 changed ->
                                         top.external()
@@ -39,12 +39,12 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
                                                                         top.external()::sleep)))
                         .orElse(ServerReport.NONE);
         if (!report.objections().isEmpty()) {
-            throw new Trouble(
+            throw new CommandException(
                     new Refused(
                                     "cluster %s is not changed, because the file does not match the servers:"
                                             .formatted(admitted.spec().name()),
                                     report.objections())
-                            .told());
+                            .message());
         }
         report.notes().forEach(note -> top.err().println("pgbaton: " + note));
         return report;
@@ -53,7 +53,7 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
     /**
      * Waits for the coordinator to identify the servers that could not be checked from this host.
      *
-     * @throws Trouble if it has not done so in time
+     * @throws CommandException if it has not done so in time
      */
     void awaitUnchecked(Store store, ServerReport report, Duration wait) {
         if (report.unchecked().isEmpty() || wait.isZero()) {
@@ -64,9 +64,9 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
                                 store,
                                 () -> top.external().clock().instant(),
                                 top.external()::sleep)
-                        .until(admitted.spec(), report.unchecked(), wait);
+                        .awaitIdentification(admitted.spec(), report.unchecked(), wait);
         if (!waiting.isEmpty()) {
-            throw new Trouble(
+            throw new CommandException(
                     "the file is stored, but the server at the new address of %s has not been identified, so pgbaton still uses the previous address; for the reason, run: pgbaton status"
                             .formatted(String.join(", ", waiting)));
         }

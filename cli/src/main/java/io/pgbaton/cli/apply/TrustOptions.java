@@ -1,7 +1,7 @@
 package io.pgbaton.cli.apply;
 
 import io.pgbaton.cli.OneLine;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.operations.apply.Trust;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +28,11 @@ final class TrustOptions {
     /**
      * Returns the override.
      *
-     * @throws WrongUsage if only one of the two options is given
+     * @throws UsageException if only one of the two options is given
      */
     Trust trust() {
         if (nodes.isEmpty() != (reason == null)) {
-            throw new WrongUsage("--trust NODE and --reason TEXT must be given together");
+            throw new UsageException("--trust NODE and --reason TEXT must be given together");
         }
         return reason == null ? Trust.NONE : new Trust(nodes, reason);
     }

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.backup;
 
-import io.pgbaton.cli.NodeQuestions;
+import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class ArchiveReport {
      *
      * @param before the previously applied cluster file, if any
      */
-    public static void tell(Pgbaton top, Optional<ClusterSpec> before, ClusterSpec spec) {
+    public static void printWarnings(Pgbaton top, Optional<ClusterSpec> before, ClusterSpec spec) {
         if (spec.backup() == null) {
             before.filter(old -> old.backup() != null)
                     .ifPresent(
@@ -27,7 +27,7 @@ public final class ArchiveReport {
                                                             + " or WAL will accumulate on the next primary (docs/backups.md)"));
             return;
         }
-        List<String> needs = NodeQuestions.needs(spec);
+        List<String> needs = NodeQueries.missingPrerequisites(spec);
         if (!needs.isEmpty()) {
             top.out().flush();
             top.err()

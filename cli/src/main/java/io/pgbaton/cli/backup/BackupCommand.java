@@ -7,7 +7,7 @@ import io.pgbaton.cli.Progress;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.BackupRuns;
+import io.pgbaton.operations.requests.BackupRuns;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +34,7 @@ public final class BackupCommand implements Runnable {
     private BackupCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new BackupCommand())
                 .addSubcommand(new Now(top))
                 .addSubcommand(new BackupListCommand(top));
@@ -81,9 +81,9 @@ public final class BackupCommand implements Runnable {
         protected int run(Store store, String cluster) {
             BackupRuns runs = new BackupRuns(store, cluster, RunKind.BACKUP, this::now);
             RunOutput output = new RunOutput(top(), cluster, RunKind.BACKUP);
-            BackupRun asked = runs.ask(author.name(), incremental);
-            return output.end(
-                    runs.await(asked, new Progress(top())::step, top().external()::sleep));
+            BackupRun asked = runs.submit(author.name(), incremental);
+            return output.printResult(
+                    runs.await(asked, new Progress(top())::printStep, top().external()::sleep));
         }
     }
 }

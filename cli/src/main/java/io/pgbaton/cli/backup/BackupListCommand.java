@@ -75,13 +75,13 @@ final class BackupListCommand extends ClusterCommand {
         return next(backup.schedule())
                 + (incremental == null
                         ? ""
-                        : ", incremental " + Times.until(incremental.after(now()), now()));
+                        : ", incremental " + Times.until(incremental.nextDueAfter(now()), now()));
     }
 
     private String next(@Nullable Schedule schedule) {
         return schedule == null
                 ? "not scheduled"
-                : "next " + Times.until(schedule.after(now()), now());
+                : "next " + Times.until(schedule.nextDueAfter(now()), now());
     }
 
     private void tell(BackupTool repository) {
@@ -115,10 +115,10 @@ final class BackupListCommand extends ClusterCommand {
     }
 
     private static String pages(TakenBackup backup, BackupChains chains) {
-        if (!chains.complete(backup)) {
+        if (!chains.isComplete(backup)) {
             return "REQUIRED BACKUP MISSING";
         }
-        return chains.sound(backup) ? "intact" : "CHECKSUM ERRORS";
+        return chains.isIntact(backup) ? "intact" : "CHECKSUM ERRORS";
     }
 
     private void tell(String noun, String next, @Nullable BackupRun run) {

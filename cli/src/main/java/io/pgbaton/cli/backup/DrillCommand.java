@@ -7,7 +7,7 @@ import io.pgbaton.cli.Progress;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.BackupRuns;
+import io.pgbaton.operations.requests.BackupRuns;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +28,7 @@ public final class DrillCommand implements Runnable {
     private DrillCommand() {}
 
     /** Returns this command with its subcommand. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new DrillCommand()).addSubcommand(new Now(top));
     }
 
@@ -71,9 +71,9 @@ public final class DrillCommand implements Runnable {
         protected int run(Store store, String cluster) {
             BackupRuns runs = new BackupRuns(store, cluster, RunKind.DRILL, this::now);
             RunOutput output = new RunOutput(top(), cluster, RunKind.DRILL);
-            BackupRun asked = runs.ask(author.name());
-            return output.end(
-                    runs.await(asked, new Progress(top())::step, top().external()::sleep));
+            BackupRun asked = runs.submit(author.name());
+            return output.printResult(
+                    runs.await(asked, new Progress(top())::printStep, top().external()::sleep));
         }
     }
 }

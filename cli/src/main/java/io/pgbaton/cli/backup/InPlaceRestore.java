@@ -1,12 +1,12 @@
 package io.pgbaton.cli.backup;
 
-import io.pgbaton.backup.BackupTrouble;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.DeclaredBackup;
 import io.pgbaton.backup.NoBackup;
 import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.Tablespaces;
+import io.pgbaton.backup.TablespacesNotSupported;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.cli.NodeQuestions;
+import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
 import io.pgbaton.cli.Times;
@@ -18,9 +18,9 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.orders.BackupRuns;
-import io.pgbaton.operations.orders.OrderTrouble;
-import io.pgbaton.operations.orders.RestoreOrders;
+import io.pgbaton.operations.requests.BackupRuns;
+import io.pgbaton.operations.requests.RequestFailedException;
+import io.pgbaton.operations.requests.RestoreRequests;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,12 +33,12 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      * Prints the plan and the data loss, asks for confirmation, requests the restore and waits for
      * it to end.
      */
-    int run(RestoreOrders.Wish wish) {
+    int run(RestoreRequests.RestoreParameters wish) {
         ClusterSpec spec = DeclaredBackup.of(store, cluster).spec();
-        RestoreOrders restores = restores();
+        RestoreRequests restores = restores();
         Restoration planned = restores.plan(spec, wish);
-        if (NodeQuestions.tablespaces(spec, planned.source())) {
-            throw new Tablespaces();
+        if (NodeQueries.hasTablespaces(spec, planned.source())) {
+            throw new TablespacesNotSupported();
         }
         if (!top.json()) {
             top.out().println(told(spec, planned));
@@ -48,7 +48,9 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         archiveNewest(spec, wish);
         Restoration ended =
                 restores.await(
-                        restores.order(planned), new Progress(top)::step, top.external()::sleep);
+                        restores.submit(planned),
+                        new Progress(top)::printStep,
+                        top.external()::sleep);
         return end(ended);
     }
 
@@ -69,8 +71,8 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         return changed(restores().allow(gone, discard), "the restore continues with these options");
     }
 
-    private RestoreOrders restores() {
-        return new RestoreOrders(store, cluster, top.external().clock());
+    private RestoreRequests restores() {
+        return new RestoreRequests(store, cluster, top.external().clock());
     }
 
     private int changed(Restoration order, String told) {
@@ -114,12 +116,12 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
 
     private static String backup(ClusterSpec spec, Restoration planned) {
         try {
-            TakenBackup first = new Restore(spec, 1, _ -> {}).first(planned.until());
+            TakenBackup first = new Restore(spec, 1, _ -> {}).startingBackup(planned.until());
             return "backup %s (%d MB)".formatted(first.label(), first.size() >> 20);
-        } catch (Tablespaces | NoBackup e) {
+        } catch (TablespacesNotSupported | NoBackup e) {
             // Fail now: once the restore has started, clients cannot write until it is canceled.
             throw e;
-        } catch (BackupTrouble e) {
+        } catch (BackupException e) {
             return "a backup, if one covers the recovery target (this host cannot read the repository: "
                     + e.getMessage()
                     + ")";
@@ -130,14 +132,14 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      * Makes the primary archive its latest WAL, because the recovery target may be only a minute
      * old. If the primary is down, this only prints a warning.
      */
-    private void archiveNewest(ClusterSpec spec, RestoreOrders.Wish wish) {
+    private void archiveNewest(ClusterSpec spec, RestoreRequests.RestoreParameters wish) {
         Optional<String> primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)
                         .map(Topology::primary)
                         .filter(node -> !wish.gone().contains(node));
         if (primary.filter(node -> spec.node(node).isPresent()).isPresent()
-                && !NodeQuestions.newestArchived(spec, primary.get())) {
+                && !NodeQueries.archiveLatestWal(spec, primary.get())) {
             top.err()
                     .println(
                             "pgbaton: "
@@ -173,8 +175,8 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      */
     private void backup(String author) {
         try {
-            new BackupRuns(store, cluster, RunKind.BACKUP, top.external().clock()).ask(author);
-        } catch (OrderTrouble e) {
+            new BackupRuns(store, cluster, RunKind.BACKUP, top.external().clock()).submit(author);
+        } catch (RequestFailedException e) {
             // A backup is already in progress.
         }
     }

@@ -49,9 +49,9 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
             return 1;
         }
         top.out().println("you can restore to any time since " + Times.since(oldest.get(), now));
-        missing()
+        walMissingAlert()
                 .ifPresent(why -> top.out().println("except for a gap in the WAL archive: " + why));
-        DeclaredBackup.left(store, cluster)
+        DeclaredBackup.beforeLastUpgrade(store, cluster)
                 .flatMap(left -> oldest(BackupTool.of(left.backup()).list()))
                 .ifPresent(
                         since ->
@@ -64,17 +64,17 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
                 backup ->
                         table.row(
                                 Times.seconds(backup.ended()),
-                                backup.label() + (chains.sound(backup) ? "" : ", DAMAGED"),
+                                backup.label() + (chains.isIntact(backup) ? "" : ", DAMAGED"),
                                 (backup.size() >> 20) + " MB",
-                                takes(backup, backups)));
+                                estimateRestoreTime(backup, backups)));
         top.out().println("\n" + table + "\n\n" + HOW);
         return 0;
     }
 
     private static Optional<Instant> oldest(List<TakenBackup> backups) {
         return backups.stream()
-                .filter(new BackupChains(backups)::sound)
-                .map(TakenBackup::leadsTo)
+                .filter(new BackupChains(backups)::isIntact)
+                .map(TakenBackup::earliestTarget)
                 .min(Comparator.naturalOrder());
     }
 
@@ -82,7 +82,7 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
      * Returns the text of the wal-missing alert, if it is firing. The backup-scheduler checks the
      * WAL archive for gaps continuously.
      */
-    private Optional<String> missing() {
+    private Optional<String> walMissingAlert() {
         return store.get(Key.alert(cluster, "wal-missing", cluster))
                 .map(Versioned::value)
                 .map(alert -> alert.text());
@@ -92,8 +92,8 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
      * Estimates the time to restore a backup by scaling the last drill's duration to the backup's
      * size.
      */
-    private String takes(TakenBackup backup, List<TakenBackup> backups) {
-        BackupRun.Proof proof =
+    private String estimateRestoreTime(TakenBackup backup, List<TakenBackup> backups) {
+        BackupRun.DrillResult proof =
                 store.get(BackupKeys.run(cluster, RunKind.DRILL))
                         .map(run -> run.value().proof())
                         .orElse(null);

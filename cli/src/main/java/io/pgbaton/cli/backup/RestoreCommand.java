@@ -5,13 +5,13 @@ import io.pgbaton.backup.DeclaredBackup;
 import io.pgbaton.backup.Restore;
 import io.pgbaton.backup.Restored;
 import io.pgbaton.cli.Author;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
-import io.pgbaton.cli.NodeQuestions;
+import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cli.TypedConfirmation;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -21,7 +21,7 @@ import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.apply.Admitted;
 import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.Refused;
-import io.pgbaton.operations.orders.RestoreOrders;
+import io.pgbaton.operations.requests.RestoreRequests;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;
@@ -128,13 +128,15 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() {
         check();
         try (Store store = top.store()) {
-            String cluster = file == null ? top.cluster(store) : declared(store, file);
+            String cluster = file == null ? top.cluster(store) : storeClusterFile(store, file);
             if (cancel) {
                 return inPlace(store, cluster).cancel(author.name());
             }
             if (inPlace) {
                 return inPlace(store, cluster)
-                        .run(new RestoreOrders.Wish(author.name(), time, node, gone, discard));
+                        .run(
+                                new RestoreRequests.RestoreParameters(
+                                        author.name(), time, node, gone, discard));
             }
             if (discard || !gone.isEmpty()) {
                 return inPlace(store, cluster).allow(gone, discard);
@@ -156,26 +158,27 @@ public final class RestoreCommand implements Callable<Integer> {
     private void check() {
         boolean moment = latest || time != null;
         if (cancel && (moment || inPlace || to != null)) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--cancel cannot be combined with --to, --in-place, --time or --latest");
         }
         if (to != null && inPlace) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "specify only one destination: --to DIRECTORY for a copy, or --in-place");
         }
         if (moment && to == null && !inPlace) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "specify a destination: --to DIRECTORY restores a copy, --in-place restores the cluster itself");
         }
         if ((to != null || inPlace) && latest == (time != null)) {
-            throw new WrongUsage("specify one recovery target: either --time TIME or --latest");
+            throw new UsageException("specify one recovery target: either --time TIME or --latest");
         }
         if (!inPlace && (file != null || node != null)
                 || to != null && (discard || !gone.isEmpty())) {
-            throw new WrongUsage("--file, --node, --gone and --discard apply only to --in-place");
+            throw new UsageException(
+                    "--file, --node, --gone and --discard apply only to --in-place");
         }
         if (time != null && time.isAfter(now())) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--time "
                             + time
                             + " is in the future; use --latest to recover to the end of the WAL archive");
@@ -183,15 +186,15 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /** Stores the cluster file in etcd, which may be empty, and returns the cluster's name. */
-    private String declared(Store store, Path path) {
+    private String storeClusterFile(Store store, Path path) {
         ClusterFile declared =
                 ClusterFile.read(
                         FileText.of(path, "specify the cluster file with -f"), path.toString());
         switch (declared.check(store, null)) {
-            case Refused refused -> throw new Trouble(refused.told());
+            case Refused refused -> throw new CommandException(refused.message());
             case Admitted admitted -> {
-                if (!admitted.inForce() && admitted.store(author.name(), now()).isEmpty()) {
-                    throw new Trouble(
+                if (!admitted.stillApplies() && admitted.store(author.name(), now()).isEmpty()) {
+                    throw new CommandException(
                             "the cluster file was changed concurrently; run the command again");
                 }
             }
@@ -201,14 +204,14 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private int copy(Store store, String cluster, Path folder) {
         DeclaredBackup declared = DeclaredBackup.of(store, cluster);
-        Path data = Restore.free(folder);
+        Path data = Restore.checkTargetDirectory(folder);
         Instant moment = time;
         Restore restore =
-                DeclaredBackup.left(store, cluster)
-                        .filter(left -> moment != null && !declared.leadsTo(moment))
-                        .map(this::ofTheLeftVersion)
+                DeclaredBackup.beforeLastUpgrade(store, cluster)
+                        .filter(left -> moment != null && !declared.canRecoverTo(moment))
+                        .map(this::fromPreviousVersion)
                         .orElseGet(() -> ofThePresent(store, cluster, declared.spec()));
-        Restored copy = restore.to(data, time);
+        Restored copy = restore.restoreTo(data, time);
         if (top.json()) {
             top.printJson(copy);
         } else {
@@ -222,10 +225,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)
                         .orElseThrow(
-                                () -> new Trouble("cluster " + cluster + " is not adopted yet"));
+                                () ->
+                                        new CommandException(
+                                                "cluster " + cluster + " is not adopted yet"));
         Restoration last = store.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
         tell("waiting for " + topology.primary() + " to archive its latest WAL");
-        if (!NodeQuestions.newestArchived(spec, topology.primary())) {
+        if (!NodeQueries.archiveLatestWal(spec, topology.primary())) {
             top.err()
                     .println(
                             "pgbaton: "
@@ -240,7 +245,7 @@ public final class RestoreCommand implements Callable<Integer> {
      * Prepares a restore from the backups of the version before a major upgrade. Their newest
      * timeline is the right one: only sealed timelines were archived, and no more will be.
      */
-    private Restore ofTheLeftVersion(DeclaredBackup left) {
+    private Restore fromPreviousVersion(DeclaredBackup left) {
         tell("using the backups from before the major upgrade, which cover the recovery target");
         return new Restore(
                 left.spec(), Restore.newestTimeline(BackupTool.of(left.backup())), this::tell);
@@ -266,7 +271,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         copy.data(),
                         RunOutput.seconds(copy.took()),
                         newest == null ? "in backup " + copy.backup() : Times.millis(newest),
-                        copy.start(),
+                        copy.startCommand(),
                         copy.data(),
                         copy.superuser());
     }

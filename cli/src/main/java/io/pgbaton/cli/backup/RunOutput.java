@@ -20,7 +20,7 @@ final class RunOutput {
     }
 
     /** Prints the result and returns the exit status. */
-    int end(BackupRun run) {
+    int printResult(BackupRun run) {
         boolean good = run.state() == BackupRun.State.DONE;
         if (top.json()) {
             top.printJson(run);
@@ -31,15 +31,15 @@ final class RunOutput {
             top.err()
                     .println(
                             "pgbaton: the %s of %s failed: %s"
-                                    .formatted(kind.word(), cluster, run.answer()));
+                                    .formatted(kind.label(), cluster, run.answer()));
         }
         return good ? 0 : 1;
     }
 
     private String result(BackupRun run) {
-        BackupRun.Proof proof = run.proof();
+        BackupRun.DrillResult proof = run.proof();
         return proof == null
-                ? kind.word() + " " + run.answer() + " is in the repository"
+                ? kind.label() + " " + run.answer() + " is in the repository"
                 : "%s; recovery time (RTO) %s, data loss (RPO) %s"
                         .formatted(run.answer(), seconds(proof.took()), seconds(proof.lost()));
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.check;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.operations.check.CheckReport;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.check.Draft;
@@ -97,7 +97,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (connection.lacksHost()) {
-            return help();
+            return printHelp();
         }
         ClusterCheck.Request request = request(null);
         if (write != null && Files.exists(write, LinkOption.NOFOLLOW_LINKS)) {
@@ -108,21 +108,21 @@ public final class CheckCommand implements Callable<Integer> {
             request =
                     request(
                             top.external()
-                                    .secret(question)
+                                    .promptSecret(question)
                                     .orElseGet(() -> PasswordPrompt.read(question, top.err())));
         }
         ClusterCheck.Outcome outcome = top.external().check(request);
         if (outcome instanceof ClusterCheck.Unseen unseen
                 && unseen.password()
                 && connection.promptsOnDemand()) {
-            Optional<String> typed = top.external().secret(question);
+            Optional<String> typed = top.external().promptSecret(question);
             if (typed.isPresent()) {
                 outcome = top.external().check(request(typed.get()));
             }
         }
         return switch (outcome) {
             case ClusterCheck.Unseen unseen ->
-                    throw new Trouble(
+                    throw new CommandException(
                             CheckText.of(unseen) + (unseen.password() ? "" : connection.hint()));
             case ClusterCheck.Seen seen -> told(seen);
         };
@@ -133,12 +133,12 @@ public final class CheckCommand implements Callable<Integer> {
      * or {@code -h} is not last, so that {@code -h $HOST -U postgres} with an unset variable cannot
      * pass for a successful check.
      */
-    private int help() {
+    private int printHelp() {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         command.usage(top.out());
         if (connection.hasOtherOptions()
                 || !command.getParseResult().originalArgs().getLast().equals("-h")) {
-            throw new WrongUsage("nothing was checked, because -h or --host has no value");
+            throw new UsageException("nothing was checked, because -h or --host has no value");
         }
         return 0;
     }
@@ -171,24 +171,26 @@ public final class CheckCommand implements Callable<Integer> {
 
     private void write(Path file, Draft draft) {
         if (draft.text() == null) {
-            throw new Trouble(
-                    file + " was not written: " + CheckText.plain(String.join(" ", draft.next())));
+            throw new CommandException(
+                    file
+                            + " was not written: "
+                            + CheckText.sanitize(String.join(" ", draft.next())));
         }
         try {
             Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
             throw exists(file);
         } catch (IOException e) {
-            throw new Trouble(
+            throw new CommandException(
                     file + " cannot be written; check that its directory exists and is writable",
                     e);
         }
         top.err().println("\n" + file + " was written.");
-        draft.next().forEach(step -> top.err().println("  " + CheckText.plain(step)));
+        draft.next().forEach(step -> top.err().println("  " + CheckText.sanitize(step)));
     }
 
-    private static Trouble exists(Path file) {
-        return new Trouble(
+    private static CommandException exists(Path file) {
+        return new CommandException(
                 file + " already exists and was not overwritten; specify a new file with --write");
     }
 }

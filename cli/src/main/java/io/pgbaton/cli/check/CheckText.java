@@ -42,7 +42,7 @@ final class CheckText {
                 unseen.causes().entrySet().stream()
                         .map(cause -> String.join(", ", cause.getValue()) + ": " + cause.getKey())
                         .collect(Collectors.joining("; "));
-        return plain("no server could be queried: " + causes + advice(unseen, causes));
+        return sanitize("no server could be queried: " + causes + advice(unseen, causes));
     }
 
     private static String advice(ClusterCheck.Unseen unseen, String causes) {
@@ -62,12 +62,12 @@ final class CheckText {
             Long behind = node.behindBytes();
             String unknown = node.role() == CheckReport.Role.PRIMARY ? "" : "unknown";
             table.row(
-                    plain(node.name()),
-                    plain(node.address()),
+                    sanitize(node.name()),
+                    sanitize(node.address()),
                     String.valueOf(node.version()),
-                    plain(role),
+                    sanitize(role),
                     behind == null ? unknown : Words.size(behind),
-                    plain(Objects.requireNonNullElse(node.hindrance(), "")));
+                    sanitize(Objects.requireNonNullElse(node.hindrance(), "")));
         }
         return table.toString();
     }
@@ -89,7 +89,7 @@ final class CheckText {
     private static String wrapped(String head, String text) {
         StringBuilder lines = new StringBuilder();
         StringBuilder line = new StringBuilder(head);
-        for (String word : plain(text).split(" ", -1)) {
+        for (String word : sanitize(text).split(" ", -1)) {
             if (line.length() > head.length() && line.length() + word.length() > WIDTH) {
                 lines.append(line.toString().stripTrailing()).append('\n');
                 line = new StringBuilder(" ".repeat(head.length()));
@@ -103,7 +103,7 @@ final class CheckText {
      * Replaces control characters, so that a crafted database or role name cannot send escape
      * sequences to the user's terminal.
      */
-    static String plain(String text) {
+    static String sanitize(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
     }
 }

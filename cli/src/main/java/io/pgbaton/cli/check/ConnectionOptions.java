@@ -1,9 +1,9 @@
 package io.pgbaton.cli.check;
 
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.Keywords;
-import io.pgbaton.connect.node.TypedLogin;
+import io.pgbaton.connect.node.ConnectionStringLogin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,15 +87,15 @@ final class ConnectionOptions {
     }
 
     /**
-     * @throws WrongUsage if the parameters are invalid or not supported
+     * @throws UsageException if the parameters are invalid or not supported
      */
-    TypedLogin login(Map<String, String> environment, @Nullable String password) {
+    ConnectionStringLogin login(Map<String, String> environment, @Nullable String password) {
         try {
             ConnectionString string = ConnectionString.of(keywords(), environment);
-            return new TypedLogin(
+            return new ConnectionStringLogin(
                     password == null ? string : string.with("password", password), "postgres");
         } catch (IllegalArgumentException e) {
-            throw new WrongUsage("connection parameters: " + e.getMessage());
+            throw new UsageException("connection parameters: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.check;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,8 @@ final class PasswordPrompt {
                             .readLine(),
                     "");
         } catch (IOException e) {
-            throw new Trouble("the password cannot be read; use PGPASSWORD or ~/.pgpass", e);
+            throw new CommandException(
+                    "the password cannot be read; use PGPASSWORD or ~/.pgpass", e);
         } finally {
             stty("echo");
             Runtime.getRuntime().removeShutdownHook(restore);

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.check;
 
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.tls.TlsFiles;
 import io.pgbaton.cluster.tls.UnusablePem;
@@ -40,11 +40,11 @@ final class PatroniOptions {
     private @Nullable Path key;
 
     /**
-     * @throws WrongUsage if the URL or one of the files cannot be used
+     * @throws UsageException if the URL or one of the files cannot be used
      */
     PatroniAccess access() {
         if (key != null && certificate == null) {
-            throw new WrongUsage("--patroni-key needs --patroni-cert");
+            throw new UsageException("--patroni-key needs --patroni-cert");
         }
         TlsFiles tls = new TlsFiles(authority, certificate, key == null ? certificate : key);
         boolean secured = !tls.equals(TlsFiles.NONE);
@@ -54,16 +54,18 @@ final class PatroniOptions {
             }
             return new PatroniAccess(url == null ? null : address(url, secured), tls);
         } catch (UnusablePem e) {
-            throw new WrongUsage("cannot use the TLS files for Patroni's API: " + e.getMessage());
+            throw new UsageException(
+                    "cannot use the TLS files for Patroni's API: " + e.getMessage());
         } catch (IllegalArgumentException e) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--patroni: " + e.getMessage() + "; use a URL such as https://db1:8008");
         }
     }
 
     private static ServerAddress address(String text, boolean secured) {
         ServerAddress address =
-                ServerAddress.http(secured && !text.contains("://") ? "https://" + text : text);
+                ServerAddress.parseHttp(
+                        secured && !text.contains("://") ? "https://" + text : text);
         if (secured && address.scheme().equals("http")) {
             throw new IllegalArgumentException("certificates are given, but the URL has http://");
         }

@@ -14,7 +14,7 @@ public interface EventFeed {
      *
      * @param since the time of the earliest event to read
      * @param follow whether to wait for new events after the latest one, until the process ends
-     * @throws io.pgbaton.cli.Trouble if no broker responds
+     * @throws io.pgbaton.cli.CommandException if no broker responds
      */
     void read(Set<Topic> topics, Instant since, boolean follow, Consumer<Envelope> sink);
 }

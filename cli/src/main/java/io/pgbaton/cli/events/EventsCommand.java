@@ -1,10 +1,10 @@
 package io.pgbaton.cli.events;
 
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.ToldSince;
+import io.pgbaton.cli.SinceOption;
 import io.pgbaton.events.Topic;
-import io.pgbaton.operations.news.CloudEventLine;
-import io.pgbaton.operations.news.EventLine;
+import io.pgbaton.operations.eventtext.CloudEventLine;
+import io.pgbaton.operations.eventtext.EventLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -47,7 +47,7 @@ public final class EventsCommand implements Callable<Integer> {
             description =
                     "Start at this time, or this long ago, for example 2026-11-22T02:00:00Z or 2h (default:"
                             + " 10m).")
-    private ToldSince since = new ToldSince.Back(Duration.ofMinutes(10));
+    private SinceOption since = new SinceOption.Back(Duration.ofMinutes(10));
 
     @Option(
             names = "--topic",

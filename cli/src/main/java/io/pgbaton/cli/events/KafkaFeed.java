@@ -1,6 +1,6 @@
 package io.pgbaton.cli.events;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.KafkaFailures;
@@ -68,18 +68,18 @@ public final class KafkaFeed implements EventFeed {
             history(consumer, partitions, since).forEach(sink);
             while (follow) {
                 follow(consumer, partitions, sink);
-                partitions = refreshed(consumer, topics, partitions);
+                partitions = refreshPartitions(consumer, topics, partitions);
             }
         } catch (OutOfMemoryError e) {
             // A plaintext Kafka client misreads the first bytes of TLS as a response length
             // (KAFKA-4493).
-            throw new Trouble(
+            throw new CommandException(
                     "Kafka at "
                             + brokers
                             + " uses TLS; specify a properties file with the TLS settings in --kafka-config",
                     e);
         } catch (KafkaException e) {
-            throw new Trouble(
+            throw new CommandException(
                     e instanceof TimeoutException
                             ? "Kafka is unreachable at "
                                     + brokers
@@ -97,7 +97,7 @@ public final class KafkaFeed implements EventFeed {
      * Refreshes the set of partitions. Keeps the old set on a timeout, so that {@code --follow}
      * survives a Kafka outage.
      */
-    private static Set<TopicPartition> refreshed(
+    private static Set<TopicPartition> refreshPartitions(
             KafkaConsumer<String, byte[]> consumer,
             Set<Topic> topics,
             Set<TopicPartition> partitions) {
@@ -195,7 +195,7 @@ public final class KafkaFeed implements EventFeed {
     }
 
     private Map<String, Object> settings() {
-        KafkaSettings.keepHosts(brokers);
+        KafkaSettings.cacheHostNames(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         settings.keySet().removeIf(name -> name.startsWith("group."));
         settings.putAll(OWN);
@@ -211,7 +211,7 @@ public final class KafkaFeed implements EventFeed {
             Thread.sleep(POLL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Trouble("interrupted", e);
+            throw new CommandException("interrupted", e);
         }
     }
 }

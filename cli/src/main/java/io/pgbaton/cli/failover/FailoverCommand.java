@@ -6,10 +6,10 @@ import io.pgbaton.cli.NewPrimary;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
 import io.pgbaton.cli.TypedConfirmation;
-import io.pgbaton.cli.WrongUsage;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cli.UsageException;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.FailoverOrders;
+import io.pgbaton.operations.requests.FailoverRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,26 +72,27 @@ public final class FailoverCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (!force) {
-            throw new WrongUsage("a manual failover requires --force");
+            throw new UsageException("a manual failover requires --force");
         }
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        FailoverOrders failovers = new FailoverOrders(store, cluster, this::now);
+        FailoverRequests failovers = new FailoverRequests(store, cluster, this::now);
         FailoverOutput output = new FailoverOutput(top(), cluster);
-        FailoverRequest asked = failovers.look(author.name(), reason.text(), target.node(), fenced);
-        FailoverRequest looked = answered(failovers, output, asked);
-        output.report(looked);
-        if (dryRun || !output.could(looked)) {
-            return output.end(looked);
+        ForcedFailoverRequest asked =
+                failovers.requestReport(author.name(), reason.text(), target.node(), fenced);
+        ForcedFailoverRequest looked = answered(failovers, output, asked);
+        output.printReport(looked);
+        if (dryRun || !output.isFeasible(looked)) {
+            return output.printResult(looked);
         }
         confirmation.require(top(), cluster);
-        return output.end(answered(failovers, output, failovers.order(looked)));
+        return output.printResult(answered(failovers, output, failovers.requestFailover(looked)));
     }
 
-    private FailoverRequest answered(
-            FailoverOrders failovers, FailoverOutput output, FailoverRequest asked) {
-        return failovers.await(asked, output::progress, top().external()::sleep);
+    private ForcedFailoverRequest answered(
+            FailoverRequests failovers, FailoverOutput output, ForcedFailoverRequest asked) {
+        return failovers.await(asked, output::printProgress, top().external()::sleep);
     }
 }

@@ -4,7 +4,7 @@ import io.pgbaton.cli.JournalSteps;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.store.Refusal;
 import java.util.Optional;
@@ -26,15 +26,15 @@ final class FailoverOutput {
     /**
      * Returns whether the pre-flight checks found no blocker that {@code --force} cannot override.
      */
-    boolean could(FailoverRequest looked) {
+    boolean isFeasible(ForcedFailoverRequest looked) {
         FailoverReport report = looked.report();
-        return looked.state() == FailoverRequest.State.CHECKED
+        return looked.state() == ForcedFailoverRequest.State.CHECKED
                 && report != null
-                && report.objections().isEmpty();
+                && report.failedChecks().isEmpty();
     }
 
     /** Prints the planned failover, the state of each node and the possible data loss. */
-    void report(FailoverRequest looked) {
+    void printReport(ForcedFailoverRequest looked) {
         FailoverReport report = looked.report();
         if (report == null || top.json()) {
             return;
@@ -46,7 +46,7 @@ final class FailoverOutput {
                                         cluster,
                                         report.from(),
                                         report.to() == null ? "?" : report.to()));
-        steps.checks(report.checks());
+        steps.printChecks(report.checks());
         Table table = new Table("NODE", "ROLE", "LAST SEEN", ">END OF WAL");
         report.nodes()
                 .forEach(
@@ -78,8 +78,10 @@ final class FailoverOutput {
     }
 
     /** Prints the journal steps and the reason for waiting that are new since the previous call. */
-    void progress(FailoverRequest running, Optional<Journal> journal, Optional<Refusal> refusal) {
-        journal.filter(open -> open.epoch().equals(running.epoch())).ifPresent(steps::tell);
+    void printProgress(
+            ForcedFailoverRequest running, Optional<Journal> journal, Optional<Refusal> refusal) {
+        journal.filter(open -> open.epoch().equals(running.epoch()))
+                .ifPresent(steps::printNewSteps);
         refusal.filter(r -> r.epoch().equals(running.epoch()))
                 .map(r -> r.veto() + ": " + r.reason())
                 .filter(why -> !why.equals(waitsFor) && !top.json())
@@ -92,8 +94,8 @@ final class FailoverOutput {
     }
 
     /** Prints the result and returns the exit status. */
-    int end(FailoverRequest order) {
-        boolean good = order.state() == FailoverRequest.State.DONE || could(order);
+    int printResult(ForcedFailoverRequest order) {
+        boolean good = order.state() == ForcedFailoverRequest.State.DONE || isFeasible(order);
         if (top.json()) {
             top.printJson(order);
             return good ? 0 : 1;
@@ -113,7 +115,7 @@ final class FailoverOutput {
                                                     + " would be refused");
             case REFUSED -> {
                 if (report != null) {
-                    steps.checks(report.objections());
+                    steps.printChecks(report.failedChecks());
                 }
                 tell("was refused, and nothing was changed", order);
             }
@@ -130,7 +132,7 @@ final class FailoverOutput {
         return good ? 0 : 1;
     }
 
-    private void tell(String what, FailoverRequest order) {
+    private void tell(String what, ForcedFailoverRequest order) {
         top.err()
                 .println(
                         "pgbaton: the failover of " + cluster + " " + what + ": " + order.answer());

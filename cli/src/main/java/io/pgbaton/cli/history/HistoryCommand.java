@@ -1,8 +1,8 @@
 package io.pgbaton.cli.history;
 
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
@@ -77,7 +77,7 @@ public final class HistoryCommand extends ClusterCommand {
                         .findFirst()
                         .orElseThrow(
                                 () ->
-                                        new Trouble(
+                                        new CommandException(
                                                 "cluster "
                                                         + cluster
                                                         + " has no epoch "

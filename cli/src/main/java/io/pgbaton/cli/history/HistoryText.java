@@ -2,10 +2,10 @@ package io.pgbaton.cli.history;
 
 import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ final class HistoryText {
                     outcome(epoch),
                     journal == null ? "adoption" : lower(journal.kind()),
                     journal == null ? "-" : journal.oldPrimary(),
-                    to(epoch),
+                    targetNode(epoch),
                     journal == null ? "-" : Times.seconds(journal.began()),
                     journal == null ? "-" : totalMillis(journal));
         }
@@ -50,7 +50,7 @@ final class HistoryText {
         Journal journal = epoch.journal();
         StringBuilder text = new StringBuilder();
         text.append("epoch " + epoch.epoch() + ": " + outcome(epoch));
-        DurabilityRule rule = epoch.rule();
+        QuorumRule rule = epoch.rule();
         if (journal == null) {
             text.append(", by adoption, without a failover or switchover");
             return (rule == null ? text : text.append("\nrule    ").append(rule(rule))).toString();
@@ -60,7 +60,7 @@ final class HistoryText {
                         .formatted(
                                 lower(journal.kind()),
                                 journal.oldPrimary(),
-                                to(epoch),
+                                targetNode(epoch),
                                 totalMillis(journal)));
         text.append("\nbegan   " + Times.millis(journal.began()));
         text.append("\nreason  " + journal.reason());
@@ -90,9 +90,9 @@ final class HistoryText {
         return text.append("\n\n").append(table).toString();
     }
 
-    private static String rule(DurabilityRule rule) {
+    private static String rule(QuorumRule rule) {
         return rule.synchronous()
-                ? rule.names().value()
+                ? rule.standbyNames().value()
                 : "asynchronous (n = 0), standbys: " + String.join(", ", rule.voters());
     }
 
@@ -111,7 +111,7 @@ final class HistoryText {
             case BEGUN -> "running";
             case SEALED -> "sealed";
             case ABANDONED ->
-                    epoch.journal() != null && epoch.journal().gives()
+                    epoch.journal() != null && epoch.journal().handingOverSite()
                             ? "handed over"
                             : "abandoned";
             case READOPTED -> "re-adopted";
@@ -122,7 +122,7 @@ final class HistoryText {
      * Returns the node that the epoch made or tried to make the primary, or {@code -} if there was
      * none.
      */
-    private static String to(EpochRecord epoch) {
+    private static String targetNode(EpochRecord epoch) {
         Journal journal = epoch.journal();
         if (epoch.outcome() == EpochRecord.Outcome.READOPTED && journal != null) {
             return journal.oldPrimary();
@@ -130,7 +130,7 @@ final class HistoryText {
         if (journal != null && journal.candidate() != null) {
             return journal.candidate().node();
         }
-        DurabilityRule rule = epoch.rule();
+        QuorumRule rule = epoch.rule();
         return rule == null ? "-" : rule.primary();
     }
 

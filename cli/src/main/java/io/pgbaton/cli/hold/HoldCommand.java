@@ -5,11 +5,11 @@ import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.HoldOrders;
+import io.pgbaton.operations.requests.HoldRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -57,9 +57,9 @@ public final class HoldCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (length != null && (length.isZero() || length.compareTo(LONGEST) > 0)) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--for must be more than 0s and at most "
-                            + Quantity.text(LONGEST)
+                            + Quantity.format(LONGEST)
                             + "; without --for, the hold lasts until it is released");
         }
     }
@@ -69,7 +69,7 @@ public final class HoldCommand extends ClusterCommand {
         Instant now = now();
         Instant until = length == null ? null : now.plus(length);
         Hold hold = new Hold(Hold.Kind.OPERATOR, author.name(), reason.text(), now, until);
-        Optional<Hold> before = new HoldOrders(store, cluster).hold(hold);
+        Optional<Hold> before = new HoldRequests(store, cluster).hold(hold);
         if (top().json()) {
             top().printJson(hold);
             return 0;
@@ -82,7 +82,7 @@ public final class HoldCommand extends ClusterCommand {
                                 + " is on hold "
                                 + end
                                 + "; to end the hold, run: pgbaton release");
-        before.filter(b -> b.inForce(now))
+        before.filter(b -> b.isActiveAt(now))
                 .map(b -> "replaced the hold by " + b.author() + ": " + b.reason())
                 .ifPresent(top().out()::println);
         return 0;

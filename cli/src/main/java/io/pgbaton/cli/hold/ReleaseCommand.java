@@ -4,7 +4,7 @@ import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.HoldOrders;
+import io.pgbaton.operations.requests.HoldRequests;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -38,7 +38,7 @@ public final class ReleaseCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        Optional<Hold> held = new HoldOrders(store, cluster).release(ack);
+        Optional<Hold> held = new HoldRequests(store, cluster).release(ack);
         if (top().json()) {
             top().printJson(Map.of("cluster", cluster, "released", held.isPresent()));
             return 0;

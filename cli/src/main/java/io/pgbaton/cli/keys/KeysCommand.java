@@ -21,10 +21,10 @@ public final class KeysCommand implements Runnable {
     private KeysCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new KeysCommand())
                 .addSubcommand(new SaveCommand(top))
-                .addSubcommand(new PutBackCommand(top));
+                .addSubcommand(new KeysRestoreCommand(top));
     }
 
     @Override

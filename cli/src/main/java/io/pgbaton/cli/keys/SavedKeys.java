@@ -3,8 +3,8 @@ package io.pgbaton.cli.keys;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Store;
 import java.io.IOException;
@@ -49,9 +49,9 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
                             PosixFilePermissions.fromString("rw-------")));
             Files.writeString(file, root.toPrettyString() + "\n");
         } catch (FileAlreadyExistsException e) {
-            throw new Trouble(file + " already exists; specify a new file", e);
+            throw new CommandException(file + " already exists; specify a new file", e);
         } catch (IOException e) {
-            throw new Trouble("cannot write " + file + ": " + e, e);
+            throw new CommandException("cannot write " + file + ": " + e, e);
         }
     }
 
@@ -61,10 +61,11 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
         try {
             root = tree(FileText.of(file, "specify a file written by pgbaton keys save"));
         } catch (IllegalArgumentException e) {
-            throw new Trouble("cannot read " + file + ": " + e.getMessage(), e);
+            throw new CommandException("cannot read " + file + ": " + e.getMessage(), e);
         }
         if (!root.path("format").asText().equals(FORMAT)) {
-            throw new Trouble(file + " was not written by this version's pgbaton keys save");
+            throw new CommandException(
+                    file + " was not written by this version's pgbaton keys save");
         }
         SortedMap<String, JsonNode> values = new TreeMap<>();
         root.path("keys").properties().forEach(e -> values.put(e.getKey(), e.getValue()));
@@ -73,7 +74,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
                 .findFirst()
                 .ifPresent(
                         path -> {
-                            throw new Trouble(
+                            throw new CommandException(
                                     file
                                             + " contains a key that pgbaton keys save never writes: "
                                             + path);
@@ -81,7 +82,7 @@ record SavedKeys(Instant saved, SortedMap<String, JsonNode> values) {
         try {
             return new SavedKeys(Instant.parse(root.path("saved").asText()), values);
         } catch (DateTimeException e) {
-            throw new Trouble(file + " has no valid time in its saved field", e);
+            throw new CommandException(file + " has no valid time in its saved field", e);
         }
     }
 

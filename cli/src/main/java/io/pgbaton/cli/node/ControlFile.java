@@ -58,7 +58,7 @@ record ControlFile(
      *
      * @param configured a setting's value in the configuration files; empty if it is unknown
      */
-    ControlFile configured(UnaryOperator<String> configured) {
+    ControlFile withConfiguredLimits(UnaryOperator<String> configured) {
         Map<String, Integer> next = new HashMap<>(limits);
         next.replaceAll(
                 (name, last) -> {
@@ -72,7 +72,7 @@ record ControlFile(
      * Returns the settings that this node must raise to replicate from the source. A standby does
      * not start with lower limits than its primary (PostgreSQL, "Hot Standby").
      */
-    List<AutoConf.Setting> raisedFor(ControlFile source) {
+    List<AutoConf.Setting> settingsToRaise(ControlFile source) {
         return source.limits().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .filter(limit -> limits.getOrDefault(limit.getKey(), 0) < limit.getValue())

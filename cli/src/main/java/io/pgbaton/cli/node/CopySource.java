@@ -22,7 +22,7 @@ final class CopySource {
      * @param known the identified servers; null if servers are not identified
      */
     static Optional<String> objection(
-            @Nullable KnownServers known, String source, Binaries binaries) {
+            @Nullable KnownServers known, String source, PostgresTools binaries) {
         if (known == null) {
             return Optional.empty();
         }
@@ -34,7 +34,7 @@ final class CopySource {
         return binaries.select(ServerFactsQuery.SQL, node, spec)
                 .map(
                         row ->
-                                known.objection(
+                                known.rejectionReason(
                                         source,
                                         ServerFactsQuery.parse(
                                                 List.of(row.strip().split("\\|", -1)), peer)))

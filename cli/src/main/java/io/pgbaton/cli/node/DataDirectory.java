@@ -1,7 +1,7 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.backup.CopyMark;
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.backup.RestoreMarkerFile;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
@@ -35,7 +35,7 @@ final class DataDirectory {
         this.data = data.toAbsolutePath().normalize();
         Path above = this.data.getParent();
         if (above == null) {
-            throw new Trouble(data + " is not a data directory; correct --data");
+            throw new CommandException(data + " is not a data directory; correct --data");
         }
         this.parent = above;
         this.paths = new WorkingPaths(relocation);
@@ -73,9 +73,9 @@ final class DataDirectory {
      */
     void removeCopyMark() {
         try {
-            CopyMark.remove(data);
+            RestoreMarkerFile.remove(data);
         } catch (IOException e) {
-            throw new Trouble("cannot write to " + data + ": " + e.getMessage());
+            throw new CommandException("cannot write to " + data + ": " + e.getMessage());
         }
     }
 
@@ -83,30 +83,30 @@ final class DataDirectory {
      * Checks that the path is a PostgreSQL data directory, or an empty or missing directory that
      * can become one. Its contents may be replaced, so they must be PostgreSQL's.
      *
-     * @throws Trouble if the path is anything else
+     * @throws CommandException if the path is anything else
      */
     void check() {
         if (!Files.isDirectory(parent)) {
-            throw new Trouble(
+            throw new CommandException(
                     data
                             + " cannot be created: "
                             + parent
                             + " is not a directory; create it for the user that runs PostgreSQL, or correct"
                             + " --data");
         }
-        if (!Files.exists(data) || wasInterrupted() || new FirstCopy(data).interrupted()) {
+        if (!Files.exists(data) || wasInterrupted() || new FirstCopy(data).wasInterrupted()) {
             return;
         }
         try (Stream<Path> files = Files.list(data)) {
             if (!Files.exists(data.resolve("PG_VERSION"))
-                    && files.anyMatch(file -> !DataRelocation.beside(file))) {
-                throw new Trouble(
+                    && files.anyMatch(file -> !DataRelocation.isForeignEntry(file))) {
+                throw new CommandException(
                         data
                                 + " contains files but no PG_VERSION, so it is not a data directory; correct"
                                 + " --data, or empty it for a base backup");
             }
         } catch (NotDirectoryException e) {
-            throw new Trouble(data + " is not a directory; correct --data", e);
+            throw new CommandException(data + " is not a directory; correct --data", e);
         } catch (IOException e) {
             throw DataFiles.failure("read", data, e);
         }
@@ -141,17 +141,17 @@ final class DataDirectory {
     /**
      * Checks that no server is running on the data directory.
      *
-     * @throws Trouble if one is running
+     * @throws CommandException if one is running
      */
     void requireStopped() {
         if (running()) {
-            throw new Trouble("a server is running on " + data + "; stop it first");
+            throw new CommandException("a server is running on " + data + "; stop it first");
         }
     }
 
     /** Returns whether an earlier run was interrupted while the data directory was moved aside. */
     boolean wasInterrupted() {
-        return paths.relocation().away()
+        return paths.relocation().isMovedAside()
                 && (Files.exists(paths.work()) || Files.exists(paths.ownFiles()));
     }
 
@@ -174,7 +174,7 @@ final class DataDirectory {
     }
 
     /** Returns whether the data directory has {@code standby.signal}. */
-    boolean standby() {
+    boolean isStandby() {
         return Files.exists(data.resolve("standby.signal"));
     }
 
@@ -201,7 +201,7 @@ final class DataDirectory {
                             .orElse("");
             return ProcessHandle.of(Long.parseLong(pid.strip()))
                     .filter(ProcessHandle::isAlive)
-                    .filter(process -> worksHere(process.pid()))
+                    .filter(process -> isWorkingDirectoryOf(process.pid()))
                     .isPresent();
         } catch (IOException | NumberFormatException e) {
             return false;
@@ -213,7 +213,7 @@ final class DataDirectory {
      * does. Process IDs are reused, in a container at every start, so an unrelated process may have
      * the ID that a killed server left behind.
      */
-    private boolean worksHere(long pid) {
+    private boolean isWorkingDirectoryOf(long pid) {
         Path directory = Path.of("/proc", Long.toString(pid), "cwd");
         try {
             return Files.isSameFile(directory, data);

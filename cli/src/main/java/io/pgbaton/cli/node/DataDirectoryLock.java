@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -33,7 +33,7 @@ final class DataDirectoryLock implements AutoCloseable {
             channel.close();
             return Optional.empty();
         } catch (IOException e) {
-            throw new Trouble(
+            throw new CommandException(
                     "cannot lock "
                             + file
                             + ": "
@@ -57,7 +57,7 @@ final class DataDirectoryLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new Trouble("cannot release the lock on the data directory: " + e, e);
+            throw new CommandException("cannot release the lock on the data directory: " + e, e);
         }
     }
 }

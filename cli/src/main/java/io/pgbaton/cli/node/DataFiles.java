@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -62,8 +62,8 @@ final class DataFiles {
     }
 
     /** Returns the error for a failed file operation. */
-    static Trouble failure(String verb, Path path, IOException e) {
-        return new Trouble(
+    static CommandException failure(String verb, Path path, IOException e) {
+        return new CommandException(
                 "cannot "
                         + verb
                         + " "

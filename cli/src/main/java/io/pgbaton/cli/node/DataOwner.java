@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ record DataOwner(int user, int group) {
                     (int) Files.getAttribute(there, "unix:uid"),
                     (int) Files.getAttribute(there, "unix:gid"));
         } catch (IOException e) {
-            throw new Trouble("cannot determine the owner of " + there + ": " + e, e);
+            throw new CommandException("cannot determine the owner of " + there + ": " + e, e);
         }
     }
 
@@ -35,7 +35,7 @@ record DataOwner(int user, int group) {
      * Runs this process's command line again as the owner and returns its exit status. Does nothing
      * and returns empty unless this process runs as root and the data belongs to another user.
      */
-    OptionalInt runAgain() {
+    OptionalInt rerunAsOwner() {
         try {
             if (user == 0 || !Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
                 return OptionalInt.empty();
@@ -55,14 +55,15 @@ record DataOwner(int user, int group) {
             again.environment().remove("HOME");
             return OptionalInt.of(again.start().waitFor());
         } catch (IOException e) {
-            throw new Trouble(
+            throw new CommandException(
                     "cannot switch to the user that owns the data directory: "
                             + e
                             + "; run the command as that user",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Trouble("interrupted; run the command again before starting PostgreSQL", e);
+            throw new CommandException(
+                    "interrupted; run the command again before starting PostgreSQL", e);
         }
     }
 }

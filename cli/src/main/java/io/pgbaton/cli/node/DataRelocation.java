@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class DataRelocation {
      * symbolic link.
      */
     static DataRelocation of(Path data) {
-        String place = shown(data);
+        String place = escapedRealPath(data);
         return new DataRelocation(
                 data, Files.isSymbolicLink(data) || mountPoints().stream().anyMatch(place::equals));
     }
@@ -51,13 +51,13 @@ final class DataRelocation {
     /**
      * Checks that a directory contains no mount point, which could be neither moved nor deleted.
      *
-     * @throws Trouble if it contains one
+     * @throws CommandException if it contains one
      */
     static void requireNoMountPointIn(Path folder) {
         mountPointIn(folder, mountPoints())
                 .ifPresent(
                         point -> {
-                            throw new Trouble(
+                            throw new CommandException(
                                     point
                                             + " is a mount point inside the data directory, so the data cannot be replaced;"
                                             + " mount it elsewhere, replace it with a symbolic link, and run the command again");
@@ -68,7 +68,7 @@ final class DataRelocation {
      * @param points the mount points, as {@code mountinfo} lists them
      */
     static Optional<String> mountPointIn(Path folder, List<String> points) {
-        String above = shown(folder) + "/";
+        String above = escapedRealPath(folder) + "/";
         return points.stream().filter(point -> point.startsWith(above)).findFirst();
     }
 
@@ -78,17 +78,17 @@ final class DataRelocation {
                     .map(line -> line.split(" ", 6)[4])
                     .toList();
         } catch (IOException e) {
-            throw new Trouble("cannot read /proc/self/mountinfo: " + e, e);
+            throw new CommandException("cannot read /proc/self/mountinfo: " + e, e);
         }
     }
 
     /** Returns the directory's real path, escaped as in {@code mountinfo}. */
-    private static String shown(Path folder) {
+    private static String escapedRealPath(Path folder) {
         try {
             Path real = Files.exists(folder) ? folder.toRealPath() : folder;
             return real.toString().replace("\\", "\\134").replace(" ", "\\040");
         } catch (IOException e) {
-            throw new Trouble("cannot read " + folder + ": " + e, e);
+            throw new CommandException("cannot read " + folder + ": " + e, e);
         }
     }
 
@@ -105,12 +105,12 @@ final class DataRelocation {
      * Returns whether the data is missing from its place, because it is moved aside or is being
      * moved.
      */
-    boolean away() {
+    boolean isMovedAside() {
         return !Files.exists(mounted ? data.resolve(VERSION) : data);
     }
 
     /** Moves the data to the given directory. */
-    void takeAway(Path work) throws IOException {
+    void moveAside(Path work) throws IOException {
         if (!mounted) {
             Files.move(data, work, StandardCopyOption.ATOMIC_MOVE);
             sync(data.resolveSibling("."));
@@ -119,7 +119,7 @@ final class DataRelocation {
         requireNoMountPointIn(data);
         Files.createDirectories(work);
         Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwx------"));
-        if (!away()) {
+        if (!isMovedAside()) {
             move(data.resolve(VERSION), work);
             sync(data);
         }
@@ -130,7 +130,7 @@ final class DataRelocation {
     }
 
     /** Moves the data from the given directory back into place. */
-    void putBack(Path work) throws IOException {
+    void moveBack(Path work) throws IOException {
         if (!mounted) {
             Files.move(work, data, StandardCopyOption.ATOMIC_MOVE);
             sync(data.resolveSibling("."));
@@ -152,8 +152,8 @@ final class DataRelocation {
      * directory, so that all data is in one place.
      */
     void gather(Path work) throws IOException {
-        if (mounted && away() && Files.exists(work)) {
-            takeAway(work);
+        if (mounted && isMovedAside() && Files.exists(work)) {
+            moveAside(work);
         }
     }
 
@@ -161,14 +161,14 @@ final class DataRelocation {
      * Returns whether a file in a data directory belongs to the file system or to pgbaton's work,
      * and not to the server.
      */
-    static boolean beside(Path file) {
+    static boolean isForeignEntry(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.startsWith(UNCOPIED) || name.equals("lost+found");
     }
 
     private static List<Path> contents(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(path -> !beside(path)).toList();
+            return files.filter(path -> !isForeignEntry(path)).toList();
         }
     }
 

@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,32 +104,32 @@ final class DataReplacement {
      * WorkingPaths#previousData}, and no data directory is in place.
      */
     boolean wasInterrupted() {
-        return paths.relocation().away() && Files.exists(paths.previousData());
+        return paths.relocation().isMovedAside() && Files.exists(paths.previousData());
     }
 
     /**
      * Moves the old data from {@link WorkingPaths#previousData} back into place, and deletes the
      * copy that had replaced it.
      *
-     * @throws Trouble if the old data was deleted
+     * @throws CommandException if the old data was deleted
      */
     void restorePreviousData() {
         if (!Files.exists(paths.previousData())) {
-            throw new Trouble(
+            throw new CommandException(
                     "the node's old data was deleted, so the restore cannot be undone; run a new restore");
         }
         try {
-            if (!paths.relocation().away()) {
-                paths.relocation().takeAway(clearStagingDirectory());
+            if (!paths.relocation().isMovedAside()) {
+                paths.relocation().moveAside(clearStagingDirectory());
             }
             for (Path replaced : List.of(paths.staging(), paths.work())) {
                 if (Files.exists(replaced)) {
-                    OwnFiles.move(replaced, paths.previousData());
+                    OwnFiles.moveLargeFiles(replaced, paths.previousData());
                 }
             }
-            OwnFiles.bringBack(paths.ownFiles(), paths.previousData());
+            OwnFiles.restore(paths.ownFiles(), paths.previousData());
             DataFiles.sync(paths.previousData());
-            paths.relocation().putBack(paths.previousData());
+            paths.relocation().moveBack(paths.previousData());
         } catch (IOException e) {
             throw DataFiles.failure("move back", paths.previousData(), e);
         }

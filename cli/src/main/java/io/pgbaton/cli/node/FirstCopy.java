@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,9 +31,9 @@ final class FirstCopy {
     /**
      * Takes the base backup.
      *
-     * @throws Trouble if it fails; the data directory is then as it was before
+     * @throws CommandException if it fails; the data directory is then as it was before
      */
-    void take(ClusterSpec.Node source, ClusterSpec spec, Binaries binaries) {
+    void take(ClusterSpec.Node source, ClusterSpec spec, PostgresTools binaries) {
         boolean taken = false;
         try {
             if (!Files.exists(data)) {
@@ -50,7 +50,7 @@ final class FirstCopy {
             }
         }
         if (!taken) {
-            throw new Trouble(
+            throw new CommandException(
                     "the base backup of %s failed, and %s is unchanged; correct the error that pg_basebackup reported, and run this again"
                             .formatted(source.name(), data));
         }
@@ -86,7 +86,7 @@ final class FirstCopy {
     /**
      * Returns whether an earlier run was interrupted while it moved a complete backup into place.
      */
-    boolean interrupted() {
+    boolean wasInterrupted() {
         return Files.exists(staging.resolve("PG_VERSION"))
                 && !Files.exists(data.resolve("PG_VERSION"))
                 && (Files.exists(staging.resolve(SIGNAL)) || Files.exists(data.resolve(SIGNAL)));
@@ -99,14 +99,14 @@ final class FirstCopy {
             if (Files.getOwner(data).equals(Files.getOwner(staging))) {
                 Files.setPosixFilePermissions(data, Files.getPosixFilePermissions(staging));
             }
-            inPlace.putBack(staging);
+            inPlace.moveBack(staging);
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    private Trouble failure(IOException e) {
-        return new Trouble(
+    private CommandException failure(IOException e) {
+        return new CommandException(
                 "cannot write to " + data + ": " + e + "; run the command as the user that owns it",
                 e);
     }

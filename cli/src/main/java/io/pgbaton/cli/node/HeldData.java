@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * without replaying it, and can then still follow the new primary (docs/failover.md, "Held
  * standbys").
  */
-record HeldData(String node, DataDirectory directory, Binaries binaries) {
+record HeldData(String node, DataDirectory directory, PostgresTools binaries) {
 
     private static final String AUTO_CONF = "postgresql.auto.conf";
 
@@ -30,7 +30,8 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
      * pause mark in {@code primary_slot_name}, or sets {@code recovery_min_apply_delay}.
      */
     boolean mayBeHeld(ClusterSpec spec) {
-        if (!directory.standby() || !Files.exists(directory.data().resolve("global/pg_control"))) {
+        if (!directory.isStandby()
+                || !Files.exists(directory.data().resolve("global/pg_control"))) {
             return false;
         }
         String mark = String.valueOf(autoConf().get("primary_slot_name"));
@@ -46,7 +47,7 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
      * might have followed an abandoned promotion. A held standby rarely has, so the decider must
      * compare it with the primary first.
      */
-    boolean isOnlySuspected(ClusterSpec spec, Preparation.Known known) {
+    boolean isOnlySuspected(ClusterSpec spec, Preparation.EtcdState known) {
         List<EpochRecord> records =
                 known.epochs().stream().filter(epoch -> epoch.toReclone().contains(node)).toList();
         return !records.isEmpty()
@@ -61,17 +62,17 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
      *
      * @param report receives a line for the operator if there was such WAL
      */
-    void cutAtForks(Preparation.Known known, Consumer<String> report) {
+    void cutAtForks(Preparation.EtcdState known, Consumer<String> report) {
         Path data = directory.data();
-        ControlFile control = binaries.readable(data).orElse(null);
-        List<Fork> forks = LostTail.forks(known, Epoch.NONE);
+        ControlFile control = binaries.tryReadControlFile(data).orElse(null);
+        List<Fork> forks = DivergedWal.forks(known, Epoch.NONE);
         Topology topology = known.topology();
         if (control == null
                 || topology == null
                 || control.timeline() >= topology.timeline()
                 || !control.state().contains("recovery")
                 || Files.exists(data.resolve("backup_label"))
-                || LostTail.leftAt(control.timeline(), forks)
+                || DivergedWal.endBeforeFork(control.timeline(), forks)
                         .filter(fork -> fork.atLeast(control.applied()))
                         .isEmpty()) {
             return;
@@ -79,7 +80,7 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
         directory.requireStopped();
         try {
             int timeline = control.timeline();
-            Lsn fork = LostTail.leftAt(timeline, forks).orElseThrow();
+            Lsn fork = DivergedWal.endBeforeFork(timeline, forks).orElseThrow();
             Path wal = data.resolve("pg_wal");
             if (new WalTail(wal).cut(timeline, fork)) {
                 report.accept(
@@ -88,7 +89,7 @@ record HeldData(String node, DataDirectory directory, Binaries binaries) {
             }
             record(timeline);
         } catch (IOException e) {
-            throw new Trouble(
+            throw new CommandException(
                     "cannot set aside the WAL of "
                             + data
                             + " past the fork: "

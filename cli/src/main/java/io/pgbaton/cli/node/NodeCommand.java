@@ -23,7 +23,7 @@ public final class NodeCommand implements Runnable {
     private NodeCommand() {}
 
     /** Returns this command with its subcommand. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new NodeCommand()).addSubcommand(new PrepareCommand(top));
     }
 

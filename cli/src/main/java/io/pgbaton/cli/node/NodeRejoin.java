@@ -1,7 +1,7 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteRecord;
@@ -30,10 +30,10 @@ final class NodeRejoin {
     private final DataDirectory directory;
     private final PrepareOptions options;
     private final PreparationPlanner planner;
-    private final SiteTurn site;
+    private final SitePreparationSteps site;
     private final Consumer<String> tell;
     private final String node;
-    private final Binaries binaries;
+    private final PostgresTools binaries;
     private final StandbyLimits limits;
     private Rejoin.@Nullable Lost lost;
 
@@ -46,7 +46,7 @@ final class NodeRejoin {
             DataDirectory directory,
             PrepareOptions options,
             PreparationPlanner planner,
-            SiteTurn site,
+            SitePreparationSteps site,
             Consumer<String> tell) {
         this.top = top;
         this.store = store;
@@ -65,7 +65,7 @@ final class NodeRejoin {
      * false if the caller must plan again, for example because the epoch has changed or the primary
      * cannot be copied.
      */
-    boolean becomeStandby(Preparation.Follow follow) {
+    boolean becomeStandby(Preparation.BecomeStandby follow) {
         return directory.withLock(
                 tell,
                 () -> {
@@ -76,11 +76,11 @@ final class NodeRejoin {
                 });
     }
 
-    private boolean becomeStandbyLocked(Preparation.Follow follow, PreparationPlan plan) {
+    private boolean becomeStandbyLocked(Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
         String primary = follow.primary();
         Epoch epoch = follow.epoch();
-        if (!binaries.lets(spec.nodeOrThrow(primary), spec)) {
+        if (!binaries.acceptsReplicationRole(spec.nodeOrThrow(primary), spec)) {
             tell.accept(noAnswer(primary));
             return false;
         }
@@ -90,7 +90,8 @@ final class NodeRejoin {
             return false;
         }
         if (!options.reclone()) {
-            new Identity(binaries).check(node, directory.data(), spec.nodeOrThrow(primary), spec);
+            new SystemIdentifierCheck(binaries)
+                    .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
         tell.accept("is becoming a standby of " + primary + " in epoch " + epoch);
         if (directory.empty()) {
@@ -107,25 +108,31 @@ final class NodeRejoin {
      *
      * @return false if the primary is unreachable, or the node has to follow another epoch by now
      */
-    private boolean rewindOrReclone(Preparation.Follow follow, PreparationPlan plan) {
+    private boolean rewindOrReclone(Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
         String primary = follow.primary();
-        limits.readOwn(directory.data());
+        limits.readOwnLimits(directory.data());
         directory.working().moveAside();
         OldPrimaryData old =
                 new OldPrimaryData(
                         node, directory.paths().work(), directory.working().volumes(), binaries);
-        SiteRecord.Left left = plan.left();
+        SiteRecord.BranchPoint left = plan.left();
         if (lost == null) {
             // Count only once, because a rewind removes this WAL.
-            lost = (left == null ? old.lost(plan.known(), follow) : site.lost(left)).orElse(null);
+            lost =
+                    (left == null
+                                    ? old.countLostWal(plan.known(), follow)
+                                    : site.countLostWal(left))
+                            .orElse(null);
             tell.accept(
                     "is discarding the WAL that no other node has: "
                             + (lost == null ? "amount unknown" : lost));
         }
         Optional<Path> kept =
-                left == null ? Optional.empty() : site.keep(left, lost, options.discard());
-        Optional<Rejoin.How> replaced = old.replace(follow, spec, options.mayReclone(spec));
+                left == null
+                        ? Optional.empty()
+                        : site.saveDivergedCopy(left, lost, options.discard());
+        Optional<Rejoin.How> replaced = old.rewindOrReclone(follow, spec, options.mayReclone(spec));
         if (replaced.isEmpty()) {
             tell.accept(noAnswer(primary));
             return false;
@@ -135,7 +142,7 @@ final class NodeRejoin {
         }
         Rejoin.How how = replaced.get();
         List<AutoConf.Setting> settings = new ArrayList<>(settings(plan, follow));
-        settings.addAll(limits.raisedFor(directory.paths().work()));
+        settings.addAll(limits.reportSettingsToRaise(directory.paths().work()));
         directory.working().moveIntoPlace(settings);
         recordInEtcd(
                 new Rejoin(
@@ -156,12 +163,13 @@ final class NodeRejoin {
      *
      * @return false if the node has to follow another epoch by now
      */
-    private boolean cloneIntoEmptyDirectory(Preparation.Follow follow, PreparationPlan plan) {
+    private boolean cloneIntoEmptyDirectory(
+            Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         FirstCopy copy = new FirstCopy(directory.data());
         tell.accept("has no data; taking a base backup of " + source.name());
-        binaries.renewSlot(SlotNames.of(follow.epoch(), node), source, spec);
+        binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
         copy.take(source, spec, binaries);
         if (planner.replanIfUnchanged(follow).isEmpty()) {
             copy.discard();
@@ -180,7 +188,8 @@ final class NodeRejoin {
      *
      * @return false if the node has to follow another epoch by now, or may not be re-cloned
      */
-    private boolean recloneKeepingPreviousData(Preparation.Follow follow, PreparationPlan plan) {
+    private boolean recloneKeepingPreviousData(
+            Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
         if (!options.mayReclone(spec)) {
             String needed =
@@ -192,7 +201,7 @@ final class NodeRejoin {
         if (!binaries.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             String untouched = " failed, and this node's data is unchanged; run the command again";
-            throw new Trouble("the base backup of " + source.name() + untouched);
+            throw new CommandException("the base backup of " + source.name() + untouched);
         }
         Optional<PreparationPlan> current = planner.replanIfUnchanged(follow);
         if (current.isEmpty()) {
@@ -201,7 +210,7 @@ final class NodeRejoin {
         directory.replacement().replaceWithStagedCopy();
         OldPrimaryData old =
                 new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, binaries);
-        lost = old.lost(current.get().known(), follow).orElse(null);
+        lost = old.countLostWal(current.get().known(), follow).orElse(null);
         directory.working().moveIntoPlace(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
         tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
@@ -218,13 +227,15 @@ final class NodeRejoin {
                 + " is unreachable, or rejects the replication role (see its server log)";
     }
 
-    private List<AutoConf.Setting> settings(PreparationPlan plan, Preparation.Follow follow) {
+    private List<AutoConf.Setting> settings(
+            PreparationPlan plan, Preparation.BecomeStandby follow) {
         return List.of(
                 new AutoConf.Setting(
                         "primary_conninfo",
                         Conninfo.of(plan.spec(), node, follow.primary(), plan.routes())),
                 new AutoConf.Setting("primary_slot_name", SlotNames.of(follow.epoch(), node)),
-                new AutoConf.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
+                new AutoConf.Setting(
+                        "synchronous_standby_names", StandbyNames.UNSATISFIABLE.value()),
                 new AutoConf.Setting("default_transaction_read_only", "off"));
     }
 

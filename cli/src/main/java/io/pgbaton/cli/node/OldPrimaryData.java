@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param work the path to which the directory was moved for this work
  * @param volumes its external tablespace and WAL directories
  */
-record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries) {
+record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools binaries) {
 
     /**
      * Counts the WAL and commits that only this node has.
@@ -29,15 +29,16 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
      * @return empty if they cannot be determined, because the WAL is gone or {@code pg_waldump} is
      *     not installed
      */
-    Optional<Rejoin.Lost> lost(Preparation.Known known, Preparation.Follow follow) {
-        WalFolder wal = new WalFolder(work.resolve("pg_wal"));
+    Optional<Rejoin.Lost> countLostWal(
+            Preparation.EtcdState known, Preparation.BecomeStandby follow) {
+        WalDirectory wal = new WalDirectory(work.resolve("pg_wal"));
         OptionalInt newest = wal.timeline();
         if (newest.isEmpty()) {
             return Optional.empty();
         }
         int timeline = newest.getAsInt();
-        return LostTail.leftAt(timeline, LostTail.forks(known, follow.epoch()))
-                .flatMap(from -> binaries.lost(wal, timeline, from));
+        return DivergedWal.endBeforeFork(timeline, DivergedWal.forks(known, follow.epoch()))
+                .flatMap(from -> binaries.countLostWal(wal, timeline, from));
     }
 
     /**
@@ -48,39 +49,40 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
      * @return the method used; empty if the primary does not accept connections, in which case the
      *     data is not replaced
      */
-    Optional<Rejoin.How> replace(Preparation.Follow follow, ClusterSpec spec, boolean mayReclone) {
+    Optional<Rejoin.How> rewindOrReclone(
+            Preparation.BecomeStandby follow, ClusterSpec spec, boolean mayReclone) {
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
-        if (!binaries.lets(source, spec)) {
+        if (!binaries.acceptsReplicationRole(source, spec)) {
             return Optional.empty();
         }
         boolean rewindable =
                 !follow.cloneOnly()
                         && Files.exists(work.resolve("PG_VERSION"))
-                        && !Files.exists(rewinding());
+                        && !Files.exists(rewindFlagFile());
         if (rewindable) {
             mark();
-            if (rewound(source, spec)) {
+            if (rewind(source, spec)) {
                 unmark();
                 return Optional.of(Rejoin.How.REWOUND);
             }
         }
-        if (!binaries.lets(source, spec)) {
+        if (!binaries.acceptsReplicationRole(source, spec)) {
             return Optional.empty();
         }
         if (!mayReclone && hasFiles()) {
-            throw new Trouble(
+            throw new CommandException(
                     node
                             + " cannot be rewound from "
                             + source.name()
                             + ", and must not start with its current data; to replace the data with a base backup,"
                             + " run the command again with --reclone");
         }
-        volumes.check();
+        volumes.requireOnlyWalFiles();
         DataRelocation.requireNoMountPointIn(work);
         DataFiles.deleteRecursively(work);
-        binaries.renewSlot(SlotNames.of(follow.epoch(), node), source, spec);
+        binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
         if (!binaries.baseBackup(work, volumes, source, spec)) {
-            throw new Trouble(
+            throw new CommandException(
                     "the base backup of " + source.name() + " failed; run the command again");
         }
         unmark();
@@ -93,21 +95,21 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
      */
     private boolean hasFiles() {
         try (Stream<Path> files = Files.list(work)) {
-            return files.anyMatch(file -> !DataRelocation.beside(file));
+            return files.anyMatch(file -> !DataRelocation.isForeignEntry(file));
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            throw new Trouble("cannot read " + work + ": " + e.getMessage(), e);
+            throw new CommandException("cannot read " + work + ": " + e.getMessage(), e);
         }
     }
 
-    private boolean rewound(ClusterSpec.Node source, ClusterSpec spec) {
-        Optional<Path> lent = SeparateConfiguration.lend(work, binaries);
-        List<KeptSlot> slots = KeptSlot.of(work);
+    private boolean rewind(ClusterSpec.Node source, ClusterSpec spec) {
+        Optional<Path> lent = SeparateConfiguration.writeTemporaryConfig(work, binaries);
+        List<SavedSlot> slots = SavedSlot.of(work);
         try {
             boolean rewound = binaries.rewind(work, source, spec);
             if (rewound) {
-                slots.forEach(KeptSlot::putBack);
+                slots.forEach(SavedSlot::restore);
             }
             return rewound;
         } finally {
@@ -120,23 +122,25 @@ record OldPrimaryData(String node, Path work, Volumes volumes, Binaries binaries
      * interrupted rewind leaves a mix of both nodes' data, which must not be rewound again
      * (PostgreSQL manual, pg_rewind).
      */
-    private Path rewinding() {
+    private Path rewindFlagFile() {
         return work.resolveSibling(work.getFileName() + "-rewinding");
     }
 
     private void mark() {
         try {
-            Files.createFile(rewinding());
+            Files.createFile(rewindFlagFile());
         } catch (IOException e) {
-            throw new Trouble("cannot write " + rewinding() + ": " + e.getMessage(), e);
+            throw new CommandException(
+                    "cannot write " + rewindFlagFile() + ": " + e.getMessage(), e);
         }
     }
 
     private void unmark() {
         try {
-            Files.deleteIfExists(rewinding());
+            Files.deleteIfExists(rewindFlagFile());
         } catch (IOException e) {
-            throw new Trouble("cannot delete " + rewinding() + ": " + e.getMessage(), e);
+            throw new CommandException(
+                    "cannot delete " + rewindFlagFile() + ": " + e.getMessage(), e);
         }
     }
 }

@@ -52,7 +52,7 @@ final class OwnFiles {
      * Copies the node's own files of up to 1 MB to {@code kept}. Larger files cannot be
      * configuration.
      */
-    static void keep(Path data, Path kept) throws IOException {
+    static void copySmallFiles(Path data, Path kept) throws IOException {
         for (Path file : small(data)) {
             copy(data.resolve(file), kept.resolve(file));
         }
@@ -62,7 +62,7 @@ final class OwnFiles {
      * Moves the node's own files larger than 1 MB to {@code kept}, without overwriting any that are
      * already there. Call this only once no server can start on the data.
      */
-    static void move(Path data, Path kept) throws IOException {
+    static void moveLargeFiles(Path data, Path kept) throws IOException {
         for (Path file : of(data)) {
             Path to = kept.resolve(file);
             if (large(data.resolve(file)) && !Files.exists(to)) {
@@ -76,7 +76,7 @@ final class OwnFiles {
      * Replaces the source's files in a rewound or cloned data directory with the node's saved ones.
      * A node that had none, such as a new one, keeps the source's.
      */
-    static void bringBack(Path kept, Path data) throws IOException {
+    static void restore(Path kept, Path data) throws IOException {
         if (!Files.exists(kept)) {
             return;
         }
@@ -84,7 +84,7 @@ final class OwnFiles {
             for (Path file : small(data)) {
                 Files.delete(data.resolve(file));
             }
-            keep(kept, data);
+            copySmallFiles(kept, data);
         }
         for (Path file : of(kept)) {
             Path to = data.resolve(file);
@@ -146,7 +146,8 @@ final class OwnFiles {
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes its) {
-                        return path.equals(folder) || !servers(folder.relativize(path), its)
+                        return path.equals(folder)
+                                        || !isManagedByPostgres(folder.relativize(path), its)
                                 ? FileVisitResult.CONTINUE
                                 : FileVisitResult.SKIP_SUBTREE;
                     }
@@ -154,7 +155,7 @@ final class OwnFiles {
                     @Override
                     public FileVisitResult visitFile(Path path, BasicFileAttributes its) {
                         Path file = folder.relativize(path);
-                        if (!servers(file, its)) {
+                        if (!isManagedByPostgres(file, its)) {
                             found.add(file);
                         }
                         return FileVisitResult.CONTINUE;
@@ -167,7 +168,7 @@ final class OwnFiles {
      * Returns whether PostgreSQL manages this path. Directories and links that begin with pg_ are
      * PostgreSQL's; regular files with that prefix are configuration.
      */
-    private static boolean servers(Path file, BasicFileAttributes its) {
+    private static boolean isManagedByPostgres(Path file, BasicFileAttributes its) {
         String top = file.getName(0).toString();
         return SERVERS.contains(top)
                 || top.startsWith("pgsql_tmp")

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -45,7 +45,8 @@ final class PreparationLoop {
         this.directory = directory;
         this.options = options;
         this.tell = tell;
-        SiteTurn site = new SiteTurn(options.node(), directory, options.newBinaries(), tell);
+        SitePreparationSteps site =
+                new SitePreparationSteps(options.node(), directory, options.newBinaries(), tell);
         this.planner = new PreparationPlanner(top, store, directory, options, site);
         this.rejoin = new NodeRejoin(top, store, directory, options, planner, site, tell);
     }
@@ -56,22 +57,22 @@ final class PreparationLoop {
      */
     int prepare() {
         String named = top.namedCluster();
-        RestorationTurn restoration =
-                new RestorationTurn(
+        RestoreStep restoration =
+                new RestoreStep(
                         options.node(),
                         directory,
                         options.newBinaries(),
                         top.external().clock(),
                         tell);
-        UpgradeTurn upgrade =
-                new UpgradeTurn(
+        UpgradeStep upgrade =
+                new UpgradeStep(
                         options.node(),
                         directory,
                         options.newBinaries(),
                         top.external().clock(),
                         tell);
         while (true) {
-            switch (turn(upgrade, named)) {
+            switch (runNextStep(upgrade, named)) {
                 case START -> {
                     tell.accept(
                             "starts on the inactive side of the major upgrade, which replicates from the active side");
@@ -87,7 +88,7 @@ final class PreparationLoop {
                 }
                 case NONE -> {}
             }
-            switch (turn(restoration, named)) {
+            switch (runNextStep(restoration, named)) {
                 case START -> {
                     return 0;
                 }
@@ -98,7 +99,7 @@ final class PreparationLoop {
                 case NONE -> {}
             }
             if (named != null && directory.empty()) {
-                Optional<Boolean> declared = planner.declared(named);
+                Optional<Boolean> declared = planner.isClusterDeclared(named);
                 if (declared.isEmpty()) {
                     tell.accept("is waiting: " + planner.etcdFailure());
                     top.external().sleep(POLL_MILLIS);
@@ -109,16 +110,17 @@ final class PreparationLoop {
                 }
             }
             Optional<PreparationPlan> plan = planner.plan();
-            Optional<HalfPromotion> half = plan.flatMap(now -> findHalfPromotion(now.known()));
+            Optional<InterruptedPromotion> half =
+                    plan.flatMap(now -> findHalfPromotion(now.known()));
             if (half.isPresent()) {
                 undoHalfPromotion(half.get());
                 continue;
             }
             Optional<Preparation> preparation = plan.map(PreparationPlan::preparation);
             switch (preparation.orElse(new Preparation.Wait(planner.etcdFailure()))) {
-                case Preparation.AsItIs(String why) -> {
+                case Preparation.StartUnchanged(String why) -> {
                     if (directory.wasInterrupted()) {
-                        throw new Trouble(directory.interruptedRunMessage());
+                        throw new CommandException(directory.interruptedRunMessage());
                     }
                     if (!directory.empty()) {
                         directory.requireStopped();
@@ -141,7 +143,7 @@ final class PreparationLoop {
                                     + " is empty; "
                                     + EMPTY_PRIMARY_REMEDY);
                 }
-                case Preparation.Follow follow -> {
+                case Preparation.BecomeStandby follow -> {
                     if (rejoin.becomeStandby(follow)) {
                         return 0;
                     }
@@ -158,8 +160,8 @@ final class PreparationLoop {
      */
     private boolean cutAtForks(PreparationPlan plan) {
         HeldData held = new HeldData(options.node(), directory, options.newBinaries());
-        return plan.known().lost()
-                || LostTail.forks(plan.known(), Epoch.NONE).isEmpty()
+        return plan.known().etcdIsBehind()
+                || DivergedWal.forks(plan.known(), Epoch.NONE).isEmpty()
                 || !held.mayBeHeld(plan.spec())
                 || directory.withLock(
                         tell,
@@ -170,24 +172,24 @@ final class PreparationLoop {
     }
 
     /** Performs this node's next step of an in-place restore, if there is one. */
-    private RestorationTurn.Turn turn(RestorationTurn restoration, @Nullable String named) {
+    private RestoreStep.Turn runNextStep(RestoreStep restoration, @Nullable String named) {
         try {
-            return restoration.take(store, named == null ? top.cluster(store) : named);
+            return restoration.runNextStep(store, named == null ? top.cluster(store) : named);
         } catch (StoreUnavailable e) {
             // The node may have reported that it is stopped, so it must not start based on earlier
             // state.
             tell.accept("is waiting: " + PreparationPlanner.describe(e));
-            return RestorationTurn.Turn.AGAIN;
+            return RestoreStep.Turn.AGAIN;
         }
     }
 
     /** Performs this node's next step of a major upgrade, if there is one. */
-    private UpgradeTurn.Turn turn(UpgradeTurn upgrade, @Nullable String named) {
+    private UpgradeStep.Turn runNextStep(UpgradeStep upgrade, @Nullable String named) {
         try {
-            return upgrade.take(store, named == null ? top.cluster(store) : named);
+            return upgrade.runNextStep(store, named == null ? top.cluster(store) : named);
         } catch (StoreUnavailable e) {
             tell.accept("is waiting: " + PreparationPlanner.describe(e));
-            return UpgradeTurn.Turn.AGAIN;
+            return UpgradeStep.Turn.AGAIN;
         }
     }
 
@@ -196,13 +198,13 @@ final class PreparationLoop {
         return NO_DATABASE_YET;
     }
 
-    private Optional<HalfPromotion> findHalfPromotion(Preparation.Known known) {
-        return known.chosenAt(options.node(), directory.promise())
-                .map(fork -> new HalfPromotion(directory, fork))
-                .filter(promotion -> promotion.found(options.newBinaries()));
+    private Optional<InterruptedPromotion> findHalfPromotion(Preparation.EtcdState known) {
+        return known.forkWhenChosen(options.node(), directory.promise())
+                .map(fork -> new InterruptedPromotion(directory, fork))
+                .filter(promotion -> promotion.isDetected(options.newBinaries()));
     }
 
-    private void undoHalfPromotion(HalfPromotion half) {
+    private void undoHalfPromotion(InterruptedPromotion half) {
         boolean done =
                 directory.withLock(
                         tell,

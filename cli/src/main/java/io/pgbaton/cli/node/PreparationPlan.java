@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.ReplicationRoutes;
@@ -11,10 +11,10 @@ import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.connect.dns.ClusterHosts;
-import io.pgbaton.operations.orders.DeclaredNodes;
-import io.pgbaton.operations.orders.RunByPatroni;
 import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;
+import io.pgbaton.operations.requests.DeclaredNodes;
+import io.pgbaton.operations.requests.RunByPatroni;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 record PreparationPlan(
         ClusterSpec spec,
-        Preparation.Known known,
+        Preparation.EtcdState known,
         Preparation preparation,
         @Nullable KnownServers servers,
-        SiteRecord.@Nullable Left left) {
+        SiteRecord.@Nullable BranchPoint left) {
 
     /**
      * Decides the action for a node from a snapshot of etcd.
@@ -43,21 +43,24 @@ record PreparationPlan(
     static PreparationPlan at(
             ClusterSnapshot keys,
             String name,
-            BiFunction<ClusterSpec, Preparation.Known, Preparation.Node> node,
-            SiteTurn turn) {
+            BiFunction<ClusterSpec, Preparation.EtcdState, Preparation.Node> node,
+            SitePreparationSteps turn) {
         String cluster = keys.cluster();
         ClusterSpec declared =
-                keys.declared()
+                keys.declaredFile()
                         .read()
-                        .orElseThrow(() -> new Trouble("no cluster file is stored for " + cluster));
+                        .orElseThrow(
+                                () ->
+                                        new CommandException(
+                                                "no cluster file is stored for " + cluster));
         KnownServers servers = keys.servers(declared);
-        ClusterSpec spec = keys.effective(declared);
-        RunByPatroni.refuse(
+        ClusterSpec spec = keys.effectiveSpec(declared);
+        RunByPatroni.refuseIfPatroni(
                 spec, "the patroni service to start PostgreSQL, and stop running node prepare");
         DeclaredNodes.require(spec, name);
-        ClusterHosts.keep(spec, servers);
-        Preparation.Known known =
-                new Preparation.Known(
+        ClusterHosts.cacheHostNames(spec, servers);
+        Preparation.EtcdState known =
+                new Preparation.EtcdState(
                         keys.value(Key.topology(cluster)),
                         keys.value(Key.recovery(cluster)),
                         keys.value(Key.refusal(cluster)),
@@ -69,7 +72,11 @@ record PreparationPlan(
         }
         SitePreparation sites = new SitePreparation(spec, known, keys.value(Key.site(cluster)));
         return new PreparationPlan(
-                spec, known, turn.amend(sites, usual, own), servers, sites.left(name).orElse(null));
+                spec,
+                known,
+                turn.amend(sites, usual, own),
+                servers,
+                sites.forkPoint(name).orElse(null));
     }
 
     /** Returns the numeric addresses at which the nodes reach each other. */

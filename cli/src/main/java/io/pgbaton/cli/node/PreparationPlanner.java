@@ -4,7 +4,7 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.rejoin.Preparation;
 import java.util.Optional;
@@ -18,7 +18,7 @@ final class PreparationPlanner {
     private final Store store;
     private final DataDirectory directory;
     private final PrepareOptions options;
-    private final SiteTurn site;
+    private final SitePreparationSteps site;
     private String etcdFailure = NO_ETCD;
 
     PreparationPlanner(
@@ -26,7 +26,7 @@ final class PreparationPlanner {
             Store store,
             DataDirectory directory,
             PrepareOptions options,
-            SiteTurn site) {
+            SitePreparationSteps site) {
         this.top = top;
         this.store = store;
         this.directory = directory;
@@ -37,7 +37,7 @@ final class PreparationPlanner {
     /** Returns the plan for the current state of the cluster, or empty if etcd is unavailable. */
     Optional<PreparationPlan> plan() {
         try {
-            return Optional.of(site.afterAsking(this::readPlan));
+            return Optional.of(site.planAfterQueries(this::readPlan));
         } catch (StoreUnavailable e) {
             etcdFailure = describe(e);
             return Optional.empty();
@@ -52,23 +52,23 @@ final class PreparationPlanner {
                 site);
     }
 
-    private Preparation.Node localState(ClusterSpec spec, Preparation.Known known) {
+    private Preparation.Node localState(ClusterSpec spec, Preparation.EtcdState known) {
         HeldData held = new HeldData(options.node(), directory, options.newBinaries());
         return new Preparation.Node(
                 options.node(),
                 directory.promise(),
-                directory.standby(),
+                directory.isStandby(),
                 options.mayReclone(spec)
                         && (options.reclone() || !held.isOnlySuspected(spec, known)));
     }
 
     /** Reads the plan from etcd again. Returns empty if its action is no longer {@code follow}. */
-    Optional<PreparationPlan> replanIfUnchanged(Preparation.Follow follow) {
+    Optional<PreparationPlan> replanIfUnchanged(Preparation.BecomeStandby follow) {
         return plan().filter(now -> now.preparation().equals(follow));
     }
 
     /** Returns whether etcd has the cluster, or empty if etcd is unavailable. */
-    Optional<Boolean> declared(String cluster) {
+    Optional<Boolean> isClusterDeclared(String cluster) {
         try {
             return Optional.of(!ClusterSnapshot.read(store, cluster).unknown());
         } catch (StoreUnavailable e) {
@@ -84,6 +84,6 @@ final class PreparationPlanner {
 
     /** Returns the message for a failed etcd request. */
     static String describe(StoreUnavailable why) {
-        return why instanceof StoreRefuses ? "etcd: " + why.getMessage() : NO_ETCD;
+        return why instanceof StoreAccessDenied ? "etcd: " + why.getMessage() : NO_ETCD;
     }
 }

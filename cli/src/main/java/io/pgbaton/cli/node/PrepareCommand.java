@@ -83,7 +83,7 @@ final class PrepareCommand implements Callable<Integer> {
     public Integer call() {
         DataDirectory directory = new DataDirectory(data);
         directory.check();
-        OptionalInt asOwner = DataOwner.of(directory.data()).runAgain();
+        OptionalInt asOwner = DataOwner.of(directory.data()).rerunAsOwner();
         if (asOwner.isPresent()) {
             return asOwner.getAsInt();
         }
@@ -109,12 +109,12 @@ final class PrepareCommand implements Callable<Integer> {
 
     private void finishFirstCopy(DataDirectory directory) {
         FirstCopy copy = new FirstCopy(directory.data());
-        while (copy.interrupted()) {
+        while (copy.wasInterrupted()) {
             boolean finished =
                     directory.withLock(
                             this::tell,
                             () -> {
-                                if (copy.interrupted()) {
+                                if (copy.wasInterrupted()) {
                                     copy.finish();
                                 }
                                 return true;

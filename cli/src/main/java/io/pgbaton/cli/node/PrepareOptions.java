@@ -16,8 +16,8 @@ record PrepareOptions(
         String node, Path data, @Nullable Path bin, boolean reclone, boolean discard) {
 
     /** Returns a new instance, because each tracks the progress of its own base backup. */
-    Binaries newBinaries() {
-        return new Binaries(bin);
+    PostgresTools newBinaries() {
+        return new PostgresTools(bin);
     }
 
     /** Returns whether the operator or the cluster file allows the node to be re-cloned. */

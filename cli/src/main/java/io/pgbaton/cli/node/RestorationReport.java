@@ -2,8 +2,8 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoredNode;
-import io.pgbaton.cluster.domain.RestoredNode.Step;
+import io.pgbaton.cluster.domain.RestoreProgress;
+import io.pgbaton.cluster.domain.RestoreProgress.Step;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -30,12 +30,12 @@ record RestorationReport(
         Consumer<String> told) {
 
     /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
-    boolean stopped(String doing) {
+    boolean reportStopped(String doing) {
         return tell(Step.STOPPED, doing, 0);
     }
 
     /** Reports that the node has the restored data. Returns whether etcd stored the report. */
-    boolean ready(long size) {
+    boolean reportReady(long size) {
         return tell(Step.READY, "has the restored data", size);
     }
 
@@ -45,9 +45,9 @@ record RestorationReport(
     }
 
     private boolean put(Step step, String doing, long size) {
-        Key<RestoredNode> key = Key.restored(cluster, node);
-        RestoredNode its =
-                new RestoredNode(node, order.id(), step, promised, doing, size, clock.instant());
+        Key<RestoreProgress> key = Key.restored(cluster, node);
+        RestoreProgress its =
+                new RestoreProgress(node, order.id(), step, promised, doing, size, clock.instant());
         try {
             return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
         } catch (StoreUnavailable e) {
@@ -61,8 +61,9 @@ record RestorationReport(
      *
      * @param work the work, which receives a callback for its progress messages
      */
-    void during(String doing, Consumer<Consumer<String>> work) {
-        new WorkNews(told, now -> put(Step.STOPPED, now, 0), this::over).during(doing, work);
+    void runWithProgress(String doing, Consumer<Consumer<String>> work) {
+        new ProgressReporter(told, now -> put(Step.STOPPED, now, 0), this::over)
+                .runWithProgress(doing, work);
     }
 
     private boolean over() {

@@ -1,12 +1,12 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.BackupTrouble;
-import io.pgbaton.backup.NoRoom;
-import io.pgbaton.backup.PresentRoles;
+import io.pgbaton.backup.InsufficientSpace;
 import io.pgbaton.backup.Restore;
 import io.pgbaton.backup.Restored;
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.backup.RestoredRoleUpdater;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.StandbyNames;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 record RestoredData(
         DataDirectory directory,
-        Binaries binaries,
+        PostgresTools binaries,
         ClusterSpec spec,
         Restoration order,
         Supplier<Map<String, String>> secrets) {
@@ -44,22 +44,22 @@ record RestoredData(
     /**
      * Restores the data from a backup and the archived WAL. Resumes the work of an interrupted run.
      */
-    void fromRepository(Consumer<String> progress) {
-        keepEarlier();
+    void restoreFromRepository(Consumer<String> progress) {
+        preserveEarlierData();
         int timeline = timeline(progress);
         Path copy = directory.paths().staging();
-        if (!Restore.begun(copy)) {
+        if (!Restore.hasStarted(copy)) {
             directory.replacement().clearStagingDirectory();
         }
         Restored restored;
         try {
-            restored = new Restore(spec, timeline, progress).to(copy, order.until());
-        } catch (NoRoom e) {
+            restored = new Restore(spec, timeline, progress).restoreTo(copy, order.until());
+        } catch (InsufficientSpace e) {
             makeRoom(String.valueOf(e.getMessage()));
-            restored = new Restore(spec, timeline, progress).to(copy, order.until());
+            restored = new Restore(spec, timeline, progress).restoreTo(copy, order.until());
         }
-        new PresentRoles(spec, secrets, progress).in(restored);
-        Restore.handOver(copy);
+        new RestoredRoleUpdater(spec, secrets, progress).applyTo(restored);
+        Restore.convertToNode(copy);
         directory.replacement().replaceWithStagedCopy();
         directory.working().moveIntoPlace(settings(""), false, promise());
     }
@@ -72,7 +72,7 @@ record RestoredData(
                                 .findFirst()
                                 .orElseThrow(
                                         () ->
-                                                new BackupTrouble(
+                                                new BackupException(
                                                         "the repository has no backup of this cluster"));
         int archived = Restore.newestTimeline(tool);
         return order.timeline() == 0 ? archived : Math.min(order.timeline(), archived);
@@ -85,10 +85,10 @@ record RestoredData(
      * @param size the size of its data in bytes; 0 if unknown
      * @param node the name of this node
      */
-    void fromNode(String from, long size, String node, Consumer<String> progress) {
-        keepEarlier();
+    void cloneFromNode(String from, long size, String node, Consumer<String> progress) {
+        preserveEarlierData();
         ClusterSpec.Node source = spec.nodeOrThrow(from);
-        while (!binaries.lets(source, spec)) {
+        while (!binaries.acceptsReplicationRole(source, spec)) {
             progress.accept(
                     "is waiting for "
                             + source.address()
@@ -104,7 +104,7 @@ record RestoredData(
                             .formatted(free >> MEGABYTE, size >> MEGABYTE));
         }
         if (!binaries.baseBackup(copy, Volumes.NONE, source, spec)) {
-            throw new Trouble(
+            throw new CommandException(
                     "the base backup of " + from + " failed; see PostgreSQL's log on this host");
         }
         directory.replacement().replaceWithStagedCopy();
@@ -116,7 +116,8 @@ record RestoredData(
     private List<AutoConf.Setting> settings(String primary) {
         return List.of(
                 new AutoConf.Setting(Restoration.SETTING, order.id()),
-                new AutoConf.Setting("synchronous_standby_names", StandbyNames.NONE.value()),
+                new AutoConf.Setting(
+                        "synchronous_standby_names", StandbyNames.UNSATISFIABLE.value()),
                 new AutoConf.Setting("default_transaction_read_only", "off"),
                 new AutoConf.Setting("primary_conninfo", primary),
                 new AutoConf.Setting("primary_slot_name", ""));
@@ -130,11 +131,11 @@ record RestoredData(
         Promise known = directory.working().promise().max(directory.promise());
         return known.compareTo(order.promise()) < 0
                 ? order.promise()
-                : Restoration.above(known.epoch());
+                : Restoration.promiseAbove(known.epoch());
     }
 
     /** Preserves the old data that an earlier restore kept, because it may still be needed. */
-    private void keepEarlier() {
+    private void preserveEarlierData() {
         if (!directory.wasInterrupted()) {
             directory.replacement().archivePreviousData();
         }
@@ -142,7 +143,7 @@ record RestoredData(
 
     private void makeRoom(String why) {
         if (!order.discard()) {
-            throw new Trouble(
+            throw new CommandException(
                     why
                             + "; free up disk space, or allow deleting the old data: pgbaton restore --discard");
         }

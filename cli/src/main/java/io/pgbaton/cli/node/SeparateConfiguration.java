@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +26,14 @@ final class SeparateConfiguration {
      *
      * @return the file, which the caller deletes after the rewind; empty if none is needed
      */
-    static Optional<Path> lend(Path data, Binaries binaries) {
+    static Optional<Path> writeTemporaryConfig(Path data, PostgresTools binaries) {
         Path file = data.resolve("postgresql.conf");
         if (Files.exists(file)) {
             return Optional.empty();
         }
         try {
             String libraries =
-                    place(data)
+                    lastConfigFile(data)
                             .map(place -> binaries.setting("shared_preload_libraries", data, place))
                             .orElse("");
             Files.writeString(
@@ -46,7 +46,7 @@ final class SeparateConfiguration {
                             .formatted(libraries.replace("'", "''")));
             return Optional.of(file);
         } catch (IOException e) {
-            throw new Trouble("cannot write " + file + ": " + e, e);
+            throw new CommandException("cannot write " + file + ": " + e, e);
         }
     }
 
@@ -54,10 +54,10 @@ final class SeparateConfiguration {
      * Returns the value that a setting gets at the next start, or an empty string if the files
      * cannot be read.
      */
-    static String setting(String name, Path data, Binaries binaries) {
+    static String setting(String name, Path data, PostgresTools binaries) {
         try {
             return binaries.setting(
-                    name, data, place(data).orElse(data.resolve("postgresql.conf")));
+                    name, data, lastConfigFile(data).orElse(data.resolve("postgresql.conf")));
         } catch (IOException e) {
             return "";
         }
@@ -67,7 +67,7 @@ final class SeparateConfiguration {
      * Returns the configuration file that the server last ran with, according to {@code
      * postmaster.opts}.
      */
-    private static Optional<Path> place(Path data) throws IOException {
+    private static Optional<Path> lastConfigFile(Path data) throws IOException {
         Path options = data.resolve("postmaster.opts");
         if (!Files.exists(options)) {
             return Optional.empty();

@@ -12,26 +12,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandbyLimits {
 
-    private final Binaries binaries;
+    private final PostgresTools binaries;
     private final Consumer<String> tell;
     private @Nullable ControlFile own;
 
     /**
      * @param tell receives progress messages
      */
-    StandbyLimits(Binaries binaries, Consumer<String> tell) {
+    StandbyLimits(PostgresTools binaries, Consumer<String> tell) {
         this.binaries = binaries;
         this.tell = tell;
     }
 
     /** Reads the node's own limits before its data is modified, unless they are already known. */
-    void readOwn(Path data) {
+    void readOwnLimits(Path data) {
         if (own == null && Files.exists(data.resolve("global/pg_control"))) {
             own =
-                    binaries.readable(data)
+                    binaries.tryReadControlFile(data)
                             .map(
                                     file ->
-                                            file.configured(
+                                            file.withConfiguredLimits(
                                                     name ->
                                                             SeparateConfiguration.setting(
                                                                     name, data, binaries)))
@@ -40,12 +40,12 @@ final class StandbyLimits {
     }
 
     /** Reports and returns the settings that must be raised for the data in this directory. */
-    List<AutoConf.Setting> raisedFor(Path work) {
+    List<AutoConf.Setting> reportSettingsToRaise(Path work) {
         ControlFile before = own;
         if (before == null) {
             return List.of();
         }
-        List<AutoConf.Setting> raised = before.raisedFor(binaries.control(work));
+        List<AutoConf.Setting> raised = before.settingsToRaise(binaries.readControlFile(work));
         raised.forEach(
                 limit ->
                         tell.accept(

@@ -1,11 +1,11 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.backup.BackupTrouble;
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.backup.BackupException;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.StandbyNames;
-import io.pgbaton.cluster.domain.UpgradedNode;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.operations.upgrade.SideReplication;
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param spec the cluster file of the side that the data is copied from
  */
 record UpgradedData(
-        DataDirectory directory, Binaries binaries, ClusterSpec spec, MajorUpgrade order) {
+        DataDirectory directory, PostgresTools binaries, ClusterSpec spec, MajorUpgrade order) {
 
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int AGAIN_SECONDS = 60;
@@ -36,7 +36,7 @@ record UpgradedData(
         ClusterSpec.Node primary = spec.nodeOrThrow(order.publisher());
         awaitAccess(primary, progress);
         awaitAccess(source, progress);
-        binaries.renewSlot(SideReplication.COPY_SLOT, primary, spec);
+        binaries.recreateSlot(SideReplication.COPY_SLOT, primary, spec);
         progress.accept("is cloning " + source.name());
         take(source);
     }
@@ -53,11 +53,11 @@ record UpgradedData(
         progress.accept("is replaying the WAL written since the base backup");
         UpgradedCopy.Replayed replayed =
                 upgraded.replay(
-                        Conninfo.login(spec, order.publisher()) + " dbname=postgres",
+                        Conninfo.forReplicationLogin(spec, order.publisher()) + " dbname=postgres",
                         SideReplication.COPY_SLOT,
                         Objects.requireNonNull(slots.end()),
                         spec.credentials().control().user());
-        while (!taken(upgraded, replayed, progress)) {
+        while (!tryPgUpgrade(upgraded, replayed, progress)) {
             // Clear the output directory and retry: the operator may install what this host lacks.
             directory.replacement().clearUpgradeOutputDirectory();
         }
@@ -71,7 +71,7 @@ record UpgradedData(
      * Runs {@code pg_upgrade} and returns whether it accepted the copy. If not, reports the reason
      * and waits a minute before returning.
      */
-    private boolean taken(
+    private boolean tryPgUpgrade(
             UpgradedCopy upgraded, UpgradedCopy.Replayed replayed, Consumer<String> progress) {
         progress.accept(
                 "is being upgraded from PostgreSQL %d to %d".formatted(order.from(), order.to()));
@@ -80,20 +80,21 @@ record UpgradedData(
             return true;
         } catch (UpgradeRefused e) {
             progress.accept(
-                    UpgradedNode.STUCK
+                    UpgradeProgress.STUCK
                             + e.getMessage()
                             + "; install what is missing on this host, or run pgbaton major-upgrade cancel, fix the problem in the cluster and start again");
             for (int i = 0; i < AGAIN_SECONDS; i++) {
-                rest();
+                sleepBriefly();
             }
             return false;
         } catch (IOException e) {
-            throw new BackupTrouble("cannot upgrade " + upgraded.copy() + ": " + e.getMessage(), e);
+            throw new BackupException(
+                    "cannot upgrade " + upgraded.copy() + ": " + e.getMessage(), e);
         }
     }
 
     /** Clones the first node of the new side, and configures the clone as its standby. */
-    void fromFirst(ClusterSpec.Node first, String node, Consumer<String> progress) {
+    void cloneFirstNode(ClusterSpec.Node first, String node, Consumer<String> progress) {
         awaitAccess(first, progress);
         progress.accept("is cloning " + first.name());
         take(first);
@@ -110,7 +111,7 @@ record UpgradedData(
     private void take(ClusterSpec.Node source) {
         if (!binaries.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
-            throw new Trouble(
+            throw new CommandException(
                     "the base backup of "
                             + source.name()
                             + " failed; see PostgreSQL's log on this host and on "
@@ -119,23 +120,23 @@ record UpgradedData(
     }
 
     private void awaitAccess(ClusterSpec.Node source, Consumer<String> progress) {
-        while (!binaries.lets(source, spec)) {
+        while (!binaries.acceptsReplicationRole(source, spec)) {
             progress.accept(
                     "is waiting for "
                             + source.address()
                             + " to accept connections from the replication role (see its server log)");
-            rest();
+            sleepBriefly();
         }
     }
 
     /**
      * Waits for about a second.
      *
-     * @throws BackupTrouble if the work was canceled, which interrupts the thread
+     * @throws BackupException if the work was canceled, which interrupts the thread
      */
-    static void rest() {
+    static void sleepBriefly() {
         if (Thread.currentThread().isInterrupted()) {
-            throw new BackupTrouble("the upgrade was canceled");
+            throw new BackupException("the upgrade was canceled");
         }
         LockSupport.parkNanos(REST_NANOS);
     }

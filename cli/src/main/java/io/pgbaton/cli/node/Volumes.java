@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     Optional.of(lines.get(1)).filter(line -> !line.isEmpty()).map(Path::of),
                     lines.getFirst());
         } catch (IOException e) {
-            throw new Trouble("cannot read " + file + ": " + e, e);
+            throw new CommandException("cannot read " + file + ": " + e, e);
         }
     }
 
@@ -76,7 +76,8 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     Files.isSymbolicLink(log) ? Optional.of(log.toRealPath()) : Optional.empty(),
                     Files.exists(version) ? Files.readString(version).strip() : "");
         } catch (IOException e) {
-            throw new Trouble("cannot resolve the symbolic links in " + data + ": " + e, e);
+            throw new CommandException(
+                    "cannot resolve the symbolic links in " + data + ": " + e, e);
         }
     }
 
@@ -86,16 +87,16 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      *
      * @param data this node's data directory; its own processes are ignored, because they may still
      *     be exiting after their server was killed
-     * @throws Trouble if another server uses one of the directories
+     * @throws CommandException if another server uses one of the directories
      */
-    void requireNoOther(Path data) throws IOException {
+    void requireUnusedByOtherServers(Path data) throws IOException {
         List<Path> own = disks();
         if (own.isEmpty()) {
             return;
         }
         Path here = data.toRealPath();
         ProcessHandle.allProcesses()
-                .flatMap(process -> folder(process).stream())
+                .flatMap(process -> workingDirectory(process).stream())
                 .distinct()
                 .filter(other -> !other.equals(here) && Files.exists(other.resolve("PG_VERSION")))
                 .forEach(
@@ -105,7 +106,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                         .findFirst()
                                         .ifPresent(
                                                 disk -> {
-                                                    throw new Trouble(
+                                                    throw new CommandException(
                                                             disk
                                                                     + " is also used by the running server on "
                                                                     + other
@@ -121,7 +122,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      * Returns a process's working directory, which for a server is its data directory; empty if it
      * cannot be read.
      */
-    private static Optional<Path> folder(ProcessHandle process) {
+    private static Optional<Path> workingDirectory(ProcessHandle process) {
         try {
             return Optional.of(Path.of("/proc", Long.toString(process.pid()), "cwd").toRealPath());
         } catch (IOException e) {
@@ -133,9 +134,9 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      * Checks that the external WAL directory contains only WAL, because it must be emptied for a
      * base backup.
      *
-     * @throws Trouble if it contains anything else
+     * @throws CommandException if it contains anything else
      */
-    void check() {
+    void requireOnlyWalFiles() {
         wal.ifPresent(
                 folder ->
                         contents(folder).stream()
@@ -143,7 +144,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                 .findFirst()
                                 .ifPresent(
                                         path -> {
-                                            throw new Trouble(
+                                            throw new CommandException(
                                                     path
                                                             + " is not a WAL file and blocks the base backup; move it elsewhere,"
                                                             + " then run the command again");
@@ -151,8 +152,8 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
     }
 
     /** Deletes this server's files in the tablespaces and the external WAL directory. */
-    void empty() {
-        check();
+    void deleteServerFiles() {
+        requireOnlyWalFiles();
         for (Path tablespace : tablespaces) {
             contents(tablespace).stream()
                     .filter(path -> name(path).startsWith("PG_" + version + "_"))
@@ -183,7 +184,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
         } catch (IOException e) {
-            throw new Trouble("cannot read " + folder + ": " + e, e);
+            throw new CommandException("cannot read " + folder + ": " + e, e);
         }
     }
 

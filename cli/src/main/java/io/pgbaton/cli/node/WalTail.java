@@ -39,7 +39,7 @@ final class WalTail {
      */
     boolean cut(int timeline, Lsn fork) throws IOException {
         boolean found = false;
-        for (Path segment : new WalFolder(directory).newestFirst(timeline)) {
+        for (Path segment : new WalDirectory(directory).newestFirst(timeline)) {
             found |= cut(segment, fork.bytes());
         }
         DataFiles.sync(directory);

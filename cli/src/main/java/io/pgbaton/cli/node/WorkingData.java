@@ -1,6 +1,6 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,22 +30,22 @@ final class WorkingData {
      * Saves the node's own files, settings and volume paths, then moves the data directory to
      * {@link WorkingPaths#work}.
      *
-     * @throws Trouble if a server has been started on it in the meantime
+     * @throws CommandException if a server has been started on it in the meantime
      */
     void moveAside() {
         try {
-            if (paths.relocation().away()) {
+            if (paths.relocation().isMovedAside()) {
                 paths.relocation().gather(paths.work());
                 if (Files.exists(paths.work())) {
-                    OwnFiles.move(paths.work(), paths.ownFiles());
+                    OwnFiles.moveLargeFiles(paths.work(), paths.ownFiles());
                 }
                 return;
             }
             directory.requireStopped();
             Volumes volumes = Volumes.of(directory.data());
-            volumes.requireNoOther(directory.data());
+            volumes.requireUnusedByOtherServers(directory.data());
             Files.createDirectories(paths.ownFiles());
-            OwnFiles.keep(directory.data(), paths.ownFiles());
+            OwnFiles.copySmallFiles(directory.data(), paths.ownFiles());
             if (Files.exists(directory.data().resolve(DataFiles.AUTO_CONF))) {
                 DataFiles.writeAndSync(
                         paths.ownFiles().resolve(DataFiles.AUTO_CONF),
@@ -53,8 +53,8 @@ final class WorkingData {
             }
             volumes.write(paths.ownFiles().resolve(VOLUMES));
             DataFiles.sync(paths.ownFiles());
-            paths.relocation().takeAway(paths.work());
-            OwnFiles.move(paths.work(), paths.ownFiles());
+            paths.relocation().moveAside(paths.work());
+            OwnFiles.moveLargeFiles(paths.work(), paths.ownFiles());
         } catch (IOException e) {
             throw DataFiles.failure("move aside", directory.data(), e);
         }
@@ -89,13 +89,13 @@ final class WorkingData {
             for (AutoConf.Setting setting : settings) {
                 conf.setText(setting.name(), setting.value());
             }
-            OwnFiles.bringBack(paths.ownFiles(), paths.work());
+            OwnFiles.restore(paths.ownFiles(), paths.work());
             DataFiles.writeAndSync(paths.work().resolve(DataFiles.AUTO_CONF), conf.content());
             if (standby) {
                 DataFiles.writeAndSync(paths.work().resolve("standby.signal"), new byte[0]);
             }
             DataFiles.sync(paths.work());
-            paths.relocation().putBack(paths.work());
+            paths.relocation().moveBack(paths.work());
             DataFiles.deleteRecursively(paths.ownFiles());
         } catch (IOException e) {
             throw DataFiles.failure("move back", directory.data(), e);

@@ -1,9 +1,9 @@
 package io.pgbaton.cli.receivers;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;
@@ -72,12 +72,12 @@ public final class ReceiversCommand implements Callable<Integer> {
     }
 
     /** Returns the error for an unknown receiver name, which lists the known ones. */
-    static Trouble unknown(Store store, String name) {
+    static CommandException unknownReceiverError(Store store, String name) {
         List<String> known =
                 store.list(ReceiverKeys.declaredPrefix()).entries().stream()
                         .map(e -> e.path().substring(ReceiverKeys.declaredPrefix().length()))
                         .toList();
-        return new Trouble(
+        return new CommandException(
                 "there is no receiver "
                         + name
                         + "; known receivers: "
@@ -90,7 +90,8 @@ public final class ReceiversCommand implements Callable<Integer> {
                 store.get(ReceiverKeys.delivery(name)).map(found -> found.value()).orElse(null);
         try {
             ReceiverSpec receiver =
-                    ReceiverSpecReader.stored(store.read(entry, StoredSpec.class).value().yaml());
+                    ReceiverSpecReader.readStored(
+                            store.read(entry, StoredSpec.class).value().yaml());
             return new Line(
                     name,
                     receiver.format().name().toLowerCase(Locale.ROOT),

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.receivers;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
@@ -40,9 +40,10 @@ final class RemoveCommand implements Callable<Integer> {
         try (Store store = top.store()) {
             Key<StoredSpec> key = ReceiverKeys.declared(name);
             Versioned<StoredSpec> declared =
-                    store.get(key).orElseThrow(() -> ReceiversCommand.unknown(store, name));
+                    store.get(key)
+                            .orElseThrow(() -> ReceiversCommand.unknownReceiverError(store, name));
             if (ConfirmedWrite.commit(store, Change.delete(key, declared)).isEmpty()) {
-                throw new Trouble(
+                throw new CommandException(
                         "receiver "
                                 + name
                                 + " was changed concurrently; check it with pgbaton receivers,"

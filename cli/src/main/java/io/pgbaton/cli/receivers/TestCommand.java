@@ -1,8 +1,8 @@
 package io.pgbaton.cli.receivers;
 
 import io.pgbaton.cli.Author;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
@@ -50,21 +50,21 @@ final class TestCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (Store store = top.store()) {
             if (store.get(ReceiverKeys.declared(name)).isEmpty()) {
-                throw ReceiversCommand.unknown(store, name);
+                throw ReceiversCommand.unknownReceiverError(store, name);
             }
             Sample asked =
                     new Sample(
                             UUID.randomUUID().toString(), author.name(), Instant.now(), null, null);
-            Key<Sample> key = ReceiverKeys.sample(name);
+            Key<Sample> key = ReceiverKeys.testNotification(name);
             if (ConfirmedWrite.put(store, key, store.get(key), asked).isEmpty()) {
-                throw new Trouble(
+                throw new CommandException(
                         "another test of receiver "
                                 + name
                                 + " is in progress; run the command again");
             }
             String trouble = answer(store, key, asked).trouble();
             if (trouble != null) {
-                throw new Trouble(
+                throw new CommandException(
                         "receiver " + name + " did not accept the test alert: " + trouble);
             }
             if (top.json()) {
@@ -84,7 +84,7 @@ final class TestCommand implements Callable<Integer> {
         while (Instant.now().isBefore(asked.asked().plus(Sample.PATIENCE))) {
             Optional<Versioned<Sample>> found = store.get(key);
             if (found.filter(sample -> sample.value().id().equals(asked.id())).isEmpty()) {
-                throw new Trouble(
+                throw new CommandException(
                         "another test of receiver "
                                 + name
                                 + " is in progress; run the command again");
@@ -95,7 +95,7 @@ final class TestCommand implements Callable<Integer> {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new Trouble(
+        throw new CommandException(
                 "no gateway sent the test alert within %d s; check that a gateway of this version is running: curl http://HOST:8080/q/health/ready"
                         .formatted(Sample.PATIENCE.toSeconds()));
     }

@@ -3,11 +3,11 @@ package io.pgbaton.cli.restart;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.RestartOrders;
+import io.pgbaton.operations.requests.RestartRequests;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -69,26 +69,28 @@ public final class RestartCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (cancel && (dryRun || node != null)) {
-            throw new WrongUsage("--cancel cannot be combined with --node or --dry-run");
+            throw new UsageException("--cancel cannot be combined with --node or --dry-run");
         }
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        RestartOrders restarts = new RestartOrders(store, cluster, this::now);
+        RestartRequests restarts = new RestartRequests(store, cluster, this::now);
         return end(cluster, cancel ? restarts.cancel(author.name()) : done(restarts));
     }
 
-    private RestartRequest done(RestartOrders restarts) {
+    private RestartRequest done(RestartRequests restarts) {
         return restarts.await(
-                restarts.ask(author.name(), node, dryRun), this::progress, top().external()::sleep);
+                restarts.submit(author.name(), node, dryRun),
+                this::progress,
+                top().external()::sleep);
     }
 
     private void progress(RestartRequest request) {
         if (top().json()) {
             return;
         }
-        for (Stop stop : request.stops()) {
+        for (RestartStep stop : request.stops()) {
             if (stop.step() != told.put(stop.node(), stop.step())) {
                 top().out().println("  " + line(stop));
             }
@@ -96,7 +98,7 @@ public final class RestartCommand extends ClusterCommand {
         top().out().flush();
     }
 
-    private static String line(Stop stop) {
+    private static String line(RestartStep stop) {
         return "%-12s %s%s%s"
                 .formatted(
                         stop.node(),

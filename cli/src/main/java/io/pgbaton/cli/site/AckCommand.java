@@ -5,7 +5,7 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.SiteOrders;
+import io.pgbaton.operations.requests.SiteRequests;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -22,7 +22,7 @@ final class AckCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        SiteOrders orders = new SiteOrders(store, cluster, this::now);
+        SiteRequests orders = new SiteRequests(store, cluster, this::now);
         Sites sites = orders.sites();
         List<Rejoin> seen = orders.acknowledge();
         if (top().json()) {

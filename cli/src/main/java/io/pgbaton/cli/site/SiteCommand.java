@@ -29,7 +29,7 @@ public final class SiteCommand implements Runnable {
     private SiteCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new SiteCommand())
                 .addSubcommand(new SiteStatusCommand(top))
                 .addSubcommand(new TakeCommand(top))

@@ -1,15 +1,15 @@
 package io.pgbaton.cli.site;
 
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.orders.SiteOrders;
+import io.pgbaton.operations.requests.SiteRequests;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.Command;
@@ -36,22 +36,22 @@ final class SiteStatusCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        Sites sites = new SiteOrders(store, cluster, this::now).sites();
+        Sites sites = new SiteRequests(store, cluster, this::now).sites();
         SiteReport report =
                 store.get(Key.siteReport(cluster))
                         .map(Versioned::value)
                         .orElseThrow(
                                 () ->
-                                        new Trouble(
+                                        new CommandException(
                                                 "no failover-coordinator of site %s has reported the sites' status yet; see pgbaton status"
                                                         .formatted(sites.here())));
         if (top().json()) {
             top().printJson(report);
         } else {
-            top().out().println(report.told(now()) + "\n\n" + nodes(report));
+            top().out().println(report.describe(now()) + "\n\n" + nodes(report));
             report.lost().forEach(line -> top().out().println("\nSaved data: " + line));
         }
-        return report.holds(now()) ? 0 : 1;
+        return report.validAt(now()) ? 0 : 1;
     }
 
     private static Table nodes(SiteReport report) {

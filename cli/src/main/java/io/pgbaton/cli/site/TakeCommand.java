@@ -6,11 +6,11 @@ import io.pgbaton.cli.JournalSteps;
 import io.pgbaton.cli.OneLine;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.TypedConfirmation;
-import io.pgbaton.cli.WrongUsage;
-import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cli.UsageException;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.SiteOrders;
+import io.pgbaton.operations.requests.SiteRequests;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -83,19 +83,20 @@ final class TakeCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (force && reason == null) {
-            throw new WrongUsage("--force needs --reason TEXT");
+            throw new UsageException("--force needs --reason TEXT");
         }
         if (!force && (reason != null || fenced || confirm != null)) {
-            throw new WrongUsage("--reason, --fenced and --confirm require --force");
+            throw new UsageException("--reason, --fenced and --confirm require --force");
         }
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        SiteOrders orders = new SiteOrders(store, cluster, this::now);
+        SiteRequests orders = new SiteRequests(store, cluster, this::now);
         String here = orders.sites().here();
-        SiteTake.Force forced = reason == null ? null : new SiteTake.Force(reason, fenced);
-        SiteTake first = take(orders, dryRun || force, forced);
+        SiteActivationRequest.Force forced =
+                reason == null ? null : new SiteActivationRequest.Force(reason, fenced);
+        SiteActivationRequest first = take(orders, dryRun || force, forced);
         if (!force || dryRun || !could(first)) {
             return end(first, here);
         }
@@ -103,49 +104,50 @@ final class TakeCommand extends ClusterCommand {
         return end(take(orders, false, forced), here);
     }
 
-    private SiteTake take(SiteOrders orders, boolean onlyLook, SiteTake.@Nullable Force forced) {
-        SiteTake ended =
-                orders.take(
+    private SiteActivationRequest take(
+            SiteRequests orders, boolean onlyLook, SiteActivationRequest.@Nullable Force forced) {
+        SiteActivationRequest ended =
+                orders.requestActivation(
                         author.name(),
                         onlyLook,
                         forced,
                         (order, journal) -> {
-                            report(order);
+                            printReport(order);
                             journal.filter(begun -> !begun.began().isBefore(order.asked()))
-                                    .ifPresent(steps::tell);
+                                    .ifPresent(steps::printNewSteps);
                         },
                         top().external()::sleep);
-        report(ended);
+        printReport(ended);
         return ended;
     }
 
     /** Prints the pre-flight checks the first time, and again if the request is refused. */
-    private void report(SiteTake order) {
-        if (!top().json() && (!reported || order.state() == SiteTake.State.REFUSED)) {
-            steps.checks(order.checks());
+    private void printReport(SiteActivationRequest order) {
+        if (!top().json() && (!reported || order.state() == SiteActivationRequest.State.REFUSED)) {
+            steps.printChecks(order.checks());
             reported = true;
         }
     }
 
-    private static boolean could(SiteTake order) {
-        return order.state() == SiteTake.State.CHECKED && order.unopposed();
+    private static boolean could(SiteActivationRequest order) {
+        return order.state() == SiteActivationRequest.State.CHECKED && order.allChecksPassed();
     }
 
-    private int end(SiteTake order, String here) {
-        boolean good = order.state() == SiteTake.State.DONE || could(order);
+    private int end(SiteActivationRequest order, String here) {
+        boolean good = order.state() == SiteActivationRequest.State.DONE || could(order);
         if (top().json()) {
             top().printJson(order);
         } else if (good) {
             top().out()
                     .println(
-                            order.state() == SiteTake.State.DONE
+                            order.state() == SiteActivationRequest.State.DONE
                                     ? done(order)
                                     : "no known blockers prevent site "
                                             + here
                                             + " from becoming active");
         } else {
             String what =
-                    order.state() == SiteTake.State.GIVEN_UP
+                    order.state() == SiteActivationRequest.State.GIVEN_UP
                             ? "did not become active"
                             : "cannot become active, and nothing was changed";
             top().err()
@@ -160,15 +162,15 @@ final class TakeCommand extends ClusterCommand {
         return good ? 0 : 1;
     }
 
-    private static String done(SiteTake order) {
+    private static String done(SiteActivationRequest order) {
         return order.answer()
                 + order.checks().stream()
-                        .filter(check -> check.name().equals(SiteTake.LOST))
+                        .filter(check -> check.name().equals(SiteActivationRequest.LOST))
                         .map(check -> "\ndata loss: " + check.detail())
                         .collect(Collectors.joining());
     }
 
-    private static String objections(SiteTake order) {
+    private static String objections(SiteActivationRequest order) {
         return order.checks().stream()
                 .filter(check -> !check.passed())
                 .map(SwitchoverReport.Check::detail)

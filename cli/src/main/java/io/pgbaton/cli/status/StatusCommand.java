@@ -2,10 +2,10 @@ package io.pgbaton.cli.status;
 
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.status.ClusterStatus;
-import io.pgbaton.operations.status.Shortcomings;
+import io.pgbaton.operations.status.HealthProblems;
 import io.pgbaton.operations.status.StatusReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Store store = top.store()) {
-            ClusterStatus status = wait == null ? look(store) : awaited(store, wait);
+            ClusterStatus status = wait == null ? look(store) : awaitHealthy(store, wait);
             if (top.json()) {
                 top.printJson(status);
             } else {
@@ -76,17 +76,17 @@ public final class StatusCommand implements Callable<Integer> {
      * Polls until the cluster is healthy or the time is up, and returns the last status. Tolerates
      * an etcd outage before the last poll.
      */
-    private ClusterStatus awaited(Store store, Duration patience) {
+    private ClusterStatus awaitHealthy(Store store, Duration patience) {
         Instant end = top.external().clock().instant().plus(patience);
         while (true) {
             boolean last = !top.external().clock().instant().isBefore(end);
             try {
                 ClusterStatus status = look(store);
-                if (last || Shortcomings.of(status).isEmpty()) {
+                if (last || HealthProblems.of(status).isEmpty()) {
                     return status;
                 }
             } catch (StoreUnavailable e) {
-                if (last || e instanceof StoreRefuses) {
+                if (last || e instanceof StoreAccessDenied) {
                     throw e;
                 }
             }
@@ -95,7 +95,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private int judged(ClusterStatus status) {
-        List<String> shortcomings = Shortcomings.of(status);
+        List<String> shortcomings = HealthProblems.of(status);
         if (shortcomings.isEmpty()) {
             return 0;
         }
@@ -111,14 +111,14 @@ public final class StatusCommand implements Callable<Integer> {
 
     private int withoutStore(StoreUnavailable why) {
         StatusReader reader = reader();
-        List<ClusterStatus> seen = reader.readWithoutStore(top.monitors(), top.namedCluster());
+        List<ClusterStatus> seen = reader.readWithoutEtcd(top.monitors(), top.namedCluster());
         if (top.json()) {
             seen.forEach(top::printJson);
         } else {
             seen.forEach(status -> top.out().println(StatusText.of(status) + "\n"));
         }
         top.out().flush();
-        if (why instanceof StoreRefuses) {
+        if (why instanceof StoreAccessDenied) {
             top.err().println("pgbaton: etcd: " + why.getMessage());
         } else {
             top.err().println("pgbaton: " + StatusText.NO_QUORUM);

@@ -2,19 +2,19 @@ package io.pgbaton.cli.status;
 
 import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cluster.domain.DurabilityRule;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.Outlook;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
 import java.util.ArrayList;
@@ -62,9 +62,9 @@ final class StatusText {
     private static List<String> summary(ClusterStatus status) {
         List<String> lines = new ArrayList<>();
         lines.add(Headline.of(status).text());
-        Outlook outlook = status.outlook();
+        FailureForecast outlook = status.outlook();
         if (outlook != null) {
-            lines.addAll(outlook.told());
+            lines.addAll(outlook.describe());
         }
         return lines;
     }
@@ -74,7 +74,7 @@ final class StatusText {
         Topology topology = status.topology();
         if (!status.quorum()) {
             lines.add("cluster " + status.cluster() + ", as observed by the health-monitors");
-            status.demoted().ifPresent(lines::add);
+            status.demotionExplanation().ifPresent(lines::add);
             return lines;
         }
         if (topology == null) {
@@ -94,7 +94,7 @@ final class StatusText {
                             + topology.why());
             lines.add(
                     "rule      " + rule(topology.rule()) + (status.degraded() ? ", DEGRADED" : ""));
-            DurabilityRule pending = topology.pending();
+            QuorumRule pending = topology.pending();
             if (pending != null) {
                 lines.add("pending   " + rule(pending));
             }
@@ -106,7 +106,7 @@ final class StatusText {
 
     private static List<String> events(ClusterStatus status) {
         List<String> lines = new ArrayList<>();
-        StandingVerdict verdict = status.verdict();
+        CurrentVerdict verdict = status.verdict();
         if (verdict != null) {
             lines.add(
                     "VERDICT   %s for %s since %s: %s (docs/refusals.md#%s)"
@@ -146,13 +146,13 @@ final class StatusText {
         if (asked != null) {
             lines.add("REQUESTED " + asked(asked, status));
         }
-        FailoverRequest ordered = status.failover();
+        ForcedFailoverRequest ordered = status.failover();
         if (ordered != null) {
             lines.add(
                     "REQUESTED failover"
                             + (ordered.to() == null ? "" : " to " + ordered.to())
                             + " "
-                            + ordered.told()
+                            + ordered.describe()
                             + (ordered.waiting()
                                     ? ", not started"
                                     : ", running as epoch " + ordered.epoch()));
@@ -181,11 +181,11 @@ final class StatusText {
                                                 alert.text(),
                                                 alert.runbook()))
                 .forEach(lines::add);
-        lines.addAll(ReturnLines.of(status));
+        lines.addAll(RejoinLines.of(status));
         return lines;
     }
 
-    private static String rule(DurabilityRule rule) {
+    private static String rule(QuorumRule rule) {
         String voters = String.join(", ", rule.voters());
         return rule.synchronous()
                 ? "ANY " + rule.n() + " of " + voters

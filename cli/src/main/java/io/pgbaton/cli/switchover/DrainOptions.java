@@ -1,6 +1,6 @@
 package io.pgbaton.cli.switchover;
 
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.spec.Quantity;
 import java.time.Duration;
@@ -32,16 +32,16 @@ final class DrainOptions {
     /**
      * Returns the drain settings for the switchover request, or null if neither option is given.
      *
-     * @throws WrongUsage if the timeout is out of range
+     * @throws UsageException if the timeout is out of range
      */
     SwitchoverRequest.@Nullable Drain drain() {
         if (timeout == null) {
             return terminate ? new SwitchoverRequest.Drain(DEFAULT.toMillis(), true) : null;
         }
         if (timeout.compareTo(DEFAULT) < 0 || timeout.compareTo(LONGEST) > 0) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--drain-timeout must be between %s and %s"
-                            .formatted(Quantity.text(DEFAULT), Quantity.text(LONGEST)));
+                            .formatted(Quantity.format(DEFAULT), Quantity.format(LONGEST)));
         }
         return new SwitchoverRequest.Drain(timeout.toMillis(), terminate);
     }

@@ -1,9 +1,9 @@
 package io.pgbaton.cli.switchover;
 
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.access.ConnectionString;
-import io.pgbaton.connect.node.TypedLogin;
-import io.pgbaton.operations.measure.Door;
+import io.pgbaton.connect.node.ConnectionStringLogin;
+import io.pgbaton.operations.measure.ClientEndpoint;
 import io.pgbaton.operations.measure.Limits;
 import java.time.Duration;
 import java.util.Map;
@@ -53,44 +53,45 @@ final class MeasureOptions {
     /**
      * Returns whether {@code --measure} was given.
      *
-     * @throws WrongUsage if a related option was given without it
+     * @throws UsageException if a related option was given without it
      */
-    boolean wanted() {
+    boolean isEnabled() {
         if (!measure && (through != null || maxGap != null || maxFailed != null)) {
-            throw new WrongUsage("--through, --max-gap and --max-failed require --measure");
+            throw new UsageException("--through, --max-gap and --max-failed require --measure");
         }
         return measure;
     }
 
     /**
-     * @throws WrongUsage if a limit is impossible to meet
+     * @throws UsageException if a limit is impossible to meet
      */
     Limits limits() {
         if (maxGap != null && maxGap.toMillis() < 1) {
-            throw new WrongUsage("--max-gap must be at least 1ms; omit it for no limit");
+            throw new UsageException("--max-gap must be at least 1ms; omit it for no limit");
         }
         if (maxFailed != null && maxFailed < 0) {
-            throw new WrongUsage("--max-failed must be 0 or more");
+            throw new UsageException("--max-failed must be 0 or more");
         }
         return new Limits(
                 maxGap == null ? null : maxGap.toMillis(), maxFailed == null ? 0 : maxFailed);
     }
 
     /**
-     * @throws WrongUsage if the client connection string is missing or invalid
+     * @throws UsageException if the client connection string is missing or invalid
      */
-    Door door(Map<String, String> environment) {
+    ClientEndpoint clientEndpoint(Map<String, String> environment) {
         String text = through == null ? environment.getOrDefault(VARIABLE, "") : through;
         if (text.isBlank()) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--measure requires the clients' connection string: --through \"host=POOL port=6432"
                             + " dbname=app user=app\", or "
                             + VARIABLE);
         }
         try {
-            return new Door(new TypedLogin(ConnectionString.parse(text, environment), null));
+            return new ClientEndpoint(
+                    new ConnectionStringLogin(ConnectionString.parse(text, environment), null));
         } catch (IllegalArgumentException e) {
-            throw new WrongUsage(
+            throw new UsageException(
                     (through == null ? VARIABLE : "--through") + ": " + e.getMessage());
         }
     }

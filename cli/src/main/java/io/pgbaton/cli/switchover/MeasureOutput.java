@@ -24,7 +24,7 @@ final class MeasureOutput implements Measurement.Listener {
     }
 
     @Override
-    public void writing(String table, String primary) {
+    public void onWritersStarted(String table, String primary) {
         if (!top.json()) {
             top.out().println("cluster %s: writing to %s on %s".formatted(cluster, table, primary));
         }
@@ -32,14 +32,14 @@ final class MeasureOutput implements Measurement.Listener {
 
     @Override
     public void progress(SwitchoverRequest request, Optional<Journal> journal) {
-        switchover.progress(request, journal);
+        switchover.printProgress(request, journal);
         if (!top.json() && request.state() == SwitchoverRequest.State.DONE) {
-            switchover.end(request);
+            switchover.printResult(request);
         }
     }
 
     /** Prints the measurements and returns the exit status. */
-    int end(MeasuredSwitchover measured) {
+    int printResult(MeasuredSwitchover measured) {
         if (top.json()) {
             top.printJson(measured);
         } else {

@@ -5,15 +5,15 @@ import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.NewPrimary;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cli.WrongUsage;
+import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
-import io.pgbaton.operations.measure.Door;
+import io.pgbaton.operations.measure.ClientEndpoint;
 import io.pgbaton.operations.measure.Limits;
 import io.pgbaton.operations.measure.MeasuredSwitchover;
 import io.pgbaton.operations.measure.Measurement;
-import io.pgbaton.operations.orders.SwitchoverOrders;
+import io.pgbaton.operations.requests.SwitchoverRequests;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ public final class SwitchoverCommand extends ClusterCommand {
     @Mixin private final Author author = new Author();
 
     /** With --measure, {@link #check} sets this field and {@link #limits}. */
-    private @Nullable Door door;
+    private @Nullable ClientEndpoint door;
 
     private @Nullable Limits limits;
 
@@ -77,46 +77,47 @@ public final class SwitchoverCommand extends ClusterCommand {
     @Override
     protected void check() {
         if (cancel && (dryRun || at != null || target.node() != null)) {
-            throw new WrongUsage("--cancel cannot be combined with --to, --at or --dry-run");
+            throw new UsageException("--cancel cannot be combined with --to, --at or --dry-run");
         }
         if (draining.drain() != null && cancel) {
-            throw new WrongUsage("--cancel cannot be combined with --drain-timeout or --terminate");
+            throw new UsageException(
+                    "--cancel cannot be combined with --drain-timeout or --terminate");
         }
         if (at != null && at.isBefore(now())) {
-            throw new WrongUsage(
+            throw new UsageException(
                     "--at %s is in the past; omit --at to start immediately"
                             .formatted(Times.seconds(at)));
         }
-        if (measure.wanted()) {
+        if (measure.isEnabled()) {
             if (cancel || dryRun || at != null) {
-                throw new WrongUsage(
+                throw new UsageException(
                         "--measure switches over immediately and cannot be combined with --at, --dry-run or --cancel");
             }
             limits = measure.limits();
-            door = measure.door(top().external().environment());
+            door = measure.clientEndpoint(top().external().environment());
         }
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        if (measure.wanted()) {
+        if (measure.isEnabled()) {
             return top().external().withDialer(dialer -> measure(store, cluster, dialer));
         }
-        SwitchoverOrders switchovers = new SwitchoverOrders(store, cluster, this::now);
+        SwitchoverRequests switchovers = new SwitchoverRequests(store, cluster, this::now);
         if (cancel) {
             return cancel(switchovers, cluster);
         }
         SwitchoverOutput output = new SwitchoverOutput(top(), cluster);
         if (dryRun || at != null) {
             SwitchoverRequest checked = run(switchovers, output, true);
-            boolean could = output.could(checked);
+            boolean could = output.isFeasible(checked);
             if (dryRun || !could) {
-                return output.end(checked);
+                return output.printResult(checked);
             }
-            output.report(checked);
+            output.printReport(checked);
             return schedule(switchovers, cluster);
         }
-        return output.end(run(switchovers, output, false));
+        return output.printResult(run(switchovers, output, false));
     }
 
     private int measure(Store store, String cluster, NodeDialer dialer) {
@@ -127,22 +128,23 @@ public final class SwitchoverCommand extends ClusterCommand {
                         dialer,
                         Objects.requireNonNull(limits));
         MeasureOutput output = new MeasureOutput(top(), cluster);
-        return OrderlyEnd.around(
+        return GracefulShutdown.runWithCleanup(
                 () -> {
                     MeasuredSwitchover measured =
                             measurement.run(author.name(), target.node(), draining.drain(), output);
                     warnIfOptionsWereIgnored(measured.switchover());
-                    return output.end(measured);
+                    return output.printResult(measured);
                 },
                 measurement::interrupt);
     }
 
     private SwitchoverRequest run(
-            SwitchoverOrders switchovers, SwitchoverOutput output, boolean only) {
+            SwitchoverRequests switchovers, SwitchoverOutput output, boolean only) {
         SwitchoverRequest ended =
                 switchovers.await(
-                        switchovers.ask(author.name(), target.node(), null, only, draining.drain()),
-                        output::progress,
+                        switchovers.submit(
+                                author.name(), target.node(), null, only, draining.drain()),
+                        output::printProgress,
                         top().external()::sleep);
         warnIfOptionsWereIgnored(ended);
         return ended;
@@ -161,9 +163,9 @@ public final class SwitchoverCommand extends ClusterCommand {
         }
     }
 
-    private int schedule(SwitchoverOrders switchovers, String cluster) {
+    private int schedule(SwitchoverRequests switchovers, String cluster) {
         SwitchoverRequest asked =
-                switchovers.ask(author.name(), target.node(), at, false, draining.drain());
+                switchovers.submit(author.name(), target.node(), at, false, draining.drain());
         if (top().json()) {
             top().printJson(asked);
         } else {
@@ -177,7 +179,7 @@ public final class SwitchoverCommand extends ClusterCommand {
         return 0;
     }
 
-    private int cancel(SwitchoverOrders switchovers, String cluster) {
+    private int cancel(SwitchoverRequests switchovers, String cluster) {
         SwitchoverRequest cancelled = switchovers.cancel(author.name());
         if (top().json()) {
             top().printJson(cancelled);

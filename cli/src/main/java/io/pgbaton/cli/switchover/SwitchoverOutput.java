@@ -22,21 +22,21 @@ final class SwitchoverOutput {
     }
 
     /** Returns whether a dry run found no blockers. */
-    boolean could(SwitchoverRequest checked) {
+    boolean isFeasible(SwitchoverRequest checked) {
         SwitchoverReport report = checked.report();
         return checked.state() == SwitchoverRequest.State.CHECKED
                 && report != null
-                && report.objections().isEmpty();
+                && report.failedChecks().isEmpty();
     }
 
     /** Prints the report and the journal steps that are new since the previous call. */
-    void progress(SwitchoverRequest request, Optional<Journal> journal) {
-        report(request);
-        journal.filter(j -> j.epoch().equals(request.epoch())).ifPresent(steps::tell);
+    void printProgress(SwitchoverRequest request, Optional<Journal> journal) {
+        printReport(request);
+        journal.filter(j -> j.epoch().equals(request.epoch())).ifPresent(steps::printNewSteps);
     }
 
     /** Prints the pre-flight report, unless it was already printed. */
-    void report(SwitchoverRequest request) {
+    void printReport(SwitchoverRequest request) {
         SwitchoverReport report = request.report();
         if (reported || report == null || top.json()) {
             return;
@@ -49,17 +49,17 @@ final class SwitchoverOutput {
                                         cluster,
                                         report.from(),
                                         report.to() == null ? "?" : report.to()));
-        steps.checks(report.checks());
+        steps.printChecks(report.checks());
     }
 
     /** Prints the result and returns the exit status. */
-    int end(SwitchoverRequest request) {
-        boolean good = request.state() == SwitchoverRequest.State.DONE || could(request);
+    int printResult(SwitchoverRequest request) {
+        boolean good = request.state() == SwitchoverRequest.State.DONE || isFeasible(request);
         if (top.json()) {
             top.printJson(request);
             return good ? 0 : 1;
         }
-        report(request);
+        printReport(request);
         top.out().flush();
         SwitchoverReport report = request.report();
         String to = report == null ? null : report.to();

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.upgrade;
 
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Store;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +46,16 @@ final class FileCommand extends ClusterCommand {
     }
 
     private static String next(Store store, String cluster, int to) {
-        return ServingSide.of(store, cluster, to).next(to);
+        return ActiveSide.of(store, cluster, to).newClusterFile(to);
     }
 
     private static String inForce(Store store, String cluster) {
         return DeclaredFile.of(store, cluster)
-                .inForce()
+                .current()
                 .orElseThrow(
-                        () -> new Trouble("cluster " + cluster + " has no cluster file in etcd"))
+                        () ->
+                                new CommandException(
+                                        "cluster " + cluster + " has no cluster file in etcd"))
                 .yaml();
     }
 }

@@ -1,9 +1,9 @@
 package io.pgbaton.cli.upgrade;
 
 import io.pgbaton.cli.ClusterCommand;
-import io.pgbaton.cli.NodeQuestions;
+import io.pgbaton.cli.CommandException;
+import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
@@ -33,7 +33,7 @@ final class GrantsCommand extends ClusterCommand {
                         .read()
                         .orElseThrow(
                                 () ->
-                                        new Trouble(
+                                        new CommandException(
                                                 "cluster "
                                                         + cluster
                                                         + " has no cluster file in etcd"));
@@ -42,8 +42,10 @@ final class GrantsCommand extends ClusterCommand {
                         .map(Versioned::value)
                         .map(Topology::primary)
                         .orElseThrow(
-                                () -> new Trouble("cluster " + cluster + " is not adopted yet"));
-        top().out().print(NodeQuestions.upgradeGrants(spec, primary));
+                                () ->
+                                        new CommandException(
+                                                "cluster " + cluster + " is not adopted yet"));
+        top().out().print(NodeQueries.upgradeGrants(spec, primary));
         return 0;
     }
 }

@@ -27,7 +27,7 @@ public final class MajorUpgradeCommand implements Runnable {
     private MajorUpgradeCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine line(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton top) {
         return new CommandLine(new MajorUpgradeCommand())
                 .addSubcommand(new GrantsCommand(top))
                 .addSubcommand(new RehearseCommand(top))

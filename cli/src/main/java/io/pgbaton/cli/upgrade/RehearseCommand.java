@@ -1,6 +1,6 @@
 package io.pgbaton.cli.upgrade;
 
-import io.pgbaton.backup.CopyFolder;
+import io.pgbaton.backup.DrillDirectory;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
@@ -61,10 +61,10 @@ final class RehearseCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        ServingSide serving = ServingSide.of(store, cluster, to);
+        ActiveSide serving = ActiveSide.of(store, cluster, to);
         Progress progress = new Progress(top());
         List<String> found;
-        try (CopyFolder scratch = CopyFolder.in(folder)) {
+        try (DrillDirectory scratch = DrillDirectory.createIn(folder)) {
             found =
                     new SchemaRehearsal(
                                     scratch.data(),
@@ -72,7 +72,7 @@ final class RehearseCommand extends ClusterCommand {
                                     serving.spec().credentials().control().user(),
                                     serving.survey().major(),
                                     to,
-                                    progress::step)
+                                    progress::printStep)
                             .run(serving.survey().system());
         }
         UpgradeRehearsal rehearsal = new UpgradeRehearsal(author.name(), now(), to, found);

@@ -12,7 +12,7 @@ import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.orders.UpgradeOrders;
+import io.pgbaton.operations.requests.UpgradeRequests;
 import io.pgbaton.operations.upgrade.UpgradeFinding;
 import io.pgbaton.operations.upgrade.UpgradeSurvey;
 import java.nio.file.Path;
@@ -74,27 +74,27 @@ final class StartCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        ServingSide serving = ServingSide.of(store, cluster, to);
+        ActiveSide serving = ActiveSide.of(store, cluster, to);
         UpgradeSurvey survey = serving.survey();
         UpgradeRehearsal rehearsal =
                 store.get(Key.rehearsal(cluster)).map(Versioned::value).orElse(null);
-        if (dryRun || !survey.free()) {
+        if (dryRun || !survey.hasNoBlockers()) {
             if (top().json()) {
                 top().printJson(new Outlook(survey.version(), survey.findings(), rehearsal));
             } else {
                 print(cluster, survey);
                 top().out().println(told(rehearsal));
             }
-            return survey.free() ? 0 : 1;
+            return survey.hasNoBlockers() ? 0 : 1;
         }
         if (!top().json()) {
             top().out().println(told(rehearsal));
         }
         String next =
                 file == null
-                        ? serving.next(to)
+                        ? serving.newClusterFile(to)
                         : FileText.of(file, "specify the new servers' cluster file with -f");
-        UpgradeOrders upgrades = new UpgradeOrders(store, cluster, top().external().clock());
+        UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         MajorUpgrade order =
                 upgrades.start(
                         author.name(),
@@ -109,9 +109,9 @@ final class StartCommand extends ClusterCommand {
                 upgrades.await(
                         order,
                         EnumSet.of(State.FOLLOWING, State.REMOVING, State.OVER),
-                        output::progress,
+                        output::printProgress,
                         top().external()::sleep);
-        return output.end(ended, ended.state() == State.FOLLOWING);
+        return output.printResult(ended, ended.state() == State.FOLLOWING);
     }
 
     /**
@@ -143,7 +143,7 @@ final class StartCommand extends ClusterCommand {
         print("notes:", survey.findings().stream().filter(f -> !f.refuses()).toList());
         top().out()
                 .println(
-                        survey.free()
+                        survey.hasNoBlockers()
                                 ? "no blockers were found"
                                 : "the upgrade cannot start yet; fix the blockers, then run the checks again");
     }

@@ -9,7 +9,7 @@ import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.UpgradeOrders;
+import io.pgbaton.operations.requests.UpgradeRequests;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,7 +32,7 @@ abstract class StepCommand extends ClusterCommand {
     }
 
     /** A switchover or switchback, which makes the inactive side the active one. */
-    abstract static class Exchange extends StepCommand {
+    abstract static class SwitchSides extends StepCommand {
 
         private final boolean back;
 
@@ -44,14 +44,14 @@ abstract class StepCommand extends ClusterCommand {
                                 + " status. Can be repeated; pgbaton history lists the accepted differences.")
         private List<String> agreed = new ArrayList<>();
 
-        Exchange(Pgbaton top, boolean back) {
+        SwitchSides(Pgbaton top, boolean back) {
             super(top);
             this.back = back;
         }
 
         @Override
-        final MajorUpgrade ask(UpgradeOrders upgrades, String by) {
-            return upgrades.exchange(by, back, agreed);
+        final MajorUpgrade ask(UpgradeRequests upgrades, String by) {
+            return upgrades.switchSides(by, back, agreed);
         }
 
         @Override
@@ -70,7 +70,7 @@ abstract class StepCommand extends ClusterCommand {
                 "# Switch although a function differs between the versions",
                 "pgbaton major-upgrade switchover --agree 'function public.gross(numeric) in orders'"
             })
-    static final class Switchover extends Exchange {
+    static final class Switchover extends SwitchSides {
 
         Switchover(Pgbaton top) {
             super(top, false);
@@ -85,7 +85,7 @@ abstract class StepCommand extends ClusterCommand {
                 "# Return to the old version after a switchover",
                 "pgbaton major-upgrade switchback"
             })
-    static final class Switchback extends Exchange {
+    static final class Switchback extends SwitchSides {
 
         Switchback(Pgbaton top) {
             super(top, true);
@@ -108,13 +108,13 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        MajorUpgrade ask(UpgradeOrders upgrades, String by) {
-            return upgrades.remove(false);
+        MajorUpgrade ask(UpgradeRequests upgrades, String by) {
+            return upgrades.removeInactiveSide(false);
         }
 
         @Override
         boolean good(MajorUpgrade ended) {
-            return ended.over();
+            return ended.hasEnded();
         }
     }
 
@@ -142,9 +142,9 @@ abstract class StepCommand extends ClusterCommand {
          * follows reports why it cannot.
          */
         @Override
-        void confirm(UpgradeOrders upgrades, String cluster) {
+        void confirm(UpgradeRequests upgrades, String cluster) {
             Optional<MajorUpgrade> order =
-                    upgrades.newest().filter(found -> found.moved() && !found.over());
+                    upgrades.newest().filter(found -> found.moved() && !found.hasEnded());
             if (order.isEmpty()) {
                 return;
             }
@@ -152,39 +152,40 @@ abstract class StepCommand extends ClusterCommand {
                 top().out()
                         .println(
                                 "the PostgreSQL %d data will be deleted on: %s%nyou cannot switch back afterwards"
-                                        .formatted(order.get().other(), nodes(order.get())));
+                                        .formatted(
+                                                order.get().inactiveVersion(), nodes(order.get())));
                 top().out().flush();
             }
             confirmation.require(top(), cluster);
         }
 
         private static String nodes(MajorUpgrade order) {
-            return ClusterSpecReader.stored(order.file()).nodes().stream()
+            return ClusterSpecReader.readStored(order.file()).nodes().stream()
                     .map(ClusterSpec.Node::name)
                     .collect(Collectors.joining(", "));
         }
 
         @Override
-        MajorUpgrade ask(UpgradeOrders upgrades, String by) {
-            return upgrades.remove(true);
+        MajorUpgrade ask(UpgradeRequests upgrades, String by) {
+            return upgrades.removeInactiveSide(true);
         }
 
         @Override
         boolean good(MajorUpgrade ended) {
-            return ended.over();
+            return ended.hasEnded();
         }
     }
 
     /** Asks the user to confirm a step that deletes data. By default, does nothing. */
-    void confirm(UpgradeOrders upgrades, String cluster) {}
+    void confirm(UpgradeRequests upgrades, String cluster) {}
 
-    abstract MajorUpgrade ask(UpgradeOrders upgrades, String by);
+    abstract MajorUpgrade ask(UpgradeRequests upgrades, String by);
 
     abstract boolean good(MajorUpgrade ended);
 
     @Override
     protected final int run(Store store, String cluster) {
-        UpgradeOrders upgrades = new UpgradeOrders(store, cluster, top().external().clock());
+        UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         confirm(upgrades, cluster);
         MajorUpgrade asked = ask(upgrades, author.name());
         Set<State> ends =
@@ -192,7 +193,8 @@ abstract class StepCommand extends ClusterCommand {
                         ? EnumSet.of(State.OVER)
                         : EnumSet.of(State.FOLLOWING, State.LOST, State.OVER);
         UpgradeOutput output = new UpgradeOutput(top(), cluster, upgrades);
-        MajorUpgrade ended = upgrades.await(asked, ends, output::progress, top().external()::sleep);
-        return output.end(ended, good(ended));
+        MajorUpgrade ended =
+                upgrades.await(asked, ends, output::printProgress, top().external()::sleep);
+        return output.printResult(ended, good(ended));
     }
 }

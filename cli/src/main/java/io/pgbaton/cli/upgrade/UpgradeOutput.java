@@ -4,9 +4,9 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
-import io.pgbaton.cluster.domain.UpgradedNode;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.store.StoreUnavailable;
-import io.pgbaton.operations.orders.UpgradeOrders;
+import io.pgbaton.operations.requests.UpgradeRequests;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -15,10 +15,10 @@ final class UpgradeOutput {
 
     private final Pgbaton top;
     private final String cluster;
-    private final UpgradeOrders upgrades;
+    private final UpgradeRequests upgrades;
     private final Progress progress;
 
-    UpgradeOutput(Pgbaton top, String cluster, UpgradeOrders upgrades) {
+    UpgradeOutput(Pgbaton top, String cluster, UpgradeRequests upgrades) {
         this.top = top;
         this.cluster = cluster;
         this.upgrades = upgrades;
@@ -26,22 +26,22 @@ final class UpgradeOutput {
     }
 
     /** Prints the current step if it has changed, and updates the progress bar. */
-    void progress(MajorUpgrade order) {
+    void printProgress(MajorUpgrade order) {
         String doing = order.message();
         if (doing != null) {
-            progress.step(doing);
+            progress.printStep(doing);
         }
-        progress.percent(() -> copied(order));
+        progress.updatePercent(() -> lowestBackupPercent(order));
     }
 
     /** Returns the lowest percentage completed among the running base backups. */
-    private Optional<Integer> copied(MajorUpgrade order) {
+    private Optional<Integer> lowestBackupPercent(MajorUpgrade order) {
         if (order.state() != State.BUILDING) {
             return Optional.empty();
         }
         try {
             return upgrades.nodes(order).values().stream()
-                    .map(UpgradedNode::percent)
+                    .map(UpgradeProgress::percent)
                     .filter(Objects::nonNull)
                     .min(Integer::compare);
         } catch (StoreUnavailable e) {
@@ -51,13 +51,13 @@ final class UpgradeOutput {
     }
 
     /** Prints the result and returns the exit status. */
-    int end(MajorUpgrade order, boolean good) {
-        progress.percent(Optional::empty);
+    int printResult(MajorUpgrade order, boolean good) {
+        progress.updatePercent(Optional::empty);
         if (top.json()) {
             top.printJson(order);
         } else {
             (good ? top.out() : top.err())
-                    .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + order.told());
+                    .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + order.describe());
         }
         return good ? 0 : 1;
     }

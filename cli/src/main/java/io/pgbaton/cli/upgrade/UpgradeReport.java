@@ -2,10 +2,10 @@ package io.pgbaton.cli.upgrade;
 
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
-import io.pgbaton.cluster.domain.UpgradedNode;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ record UpgradeReport(
         String step,
         boolean possible,
         List<String> against,
-        SideLook.@Nullable Compared compared,
+        InactiveSideStatus.@Nullable Compared compared,
         List<NodeLine> nodes) {
 
     /** The states in which both sides have servers that are meant to hold the same data. */
@@ -54,11 +54,14 @@ record UpgradeReport(
      * @param look the replication status queried from the servers
      */
     static UpgradeReport of(
-            String cluster, MajorUpgrade order, Map<String, UpgradedNode> told, SideLook look) {
+            String cluster,
+            MajorUpgrade order,
+            Map<String, UpgradeProgress> told,
+            InactiveSideStatus look) {
         List<NodeLine> nodes =
-                order.over()
+                order.hasEnded()
                         ? List.of()
-                        : ClusterSpecReader.stored(order.file()).nodes().stream()
+                        : ClusterSpecReader.readStored(order.file()).nodes().stream()
                                 .map(ClusterSpec.Node::name)
                                 .map(node -> line(node, order, told.get(node), look))
                                 .toList();
@@ -66,11 +69,11 @@ record UpgradeReport(
                 cluster,
                 order.from(),
                 order.to(),
-                order.serves(),
+                order.activeVersion(),
                 order.state(),
                 text(order, told, nodes),
                 look.behind(),
-                order.step(),
+                order.switchCommand(),
                 order.state() == State.FOLLOWING && look.against().isEmpty(),
                 look.against(),
                 look.compared(),
@@ -82,17 +85,20 @@ record UpgradeReport(
      * for if every node's own line shows that.
      */
     private static String text(
-            MajorUpgrade order, Map<String, UpgradedNode> told, List<NodeLine> nodes) {
+            MajorUpgrade order, Map<String, UpgradeProgress> told, List<NodeLine> nodes) {
         String answer = String.valueOf(order.answer());
         boolean same =
                 order.state() == State.BUILDING
                         && nodes.stream().allMatch(line -> told.containsKey(line.node()))
                         && nodes.stream().anyMatch(line -> answer.startsWith(line.node() + " "));
-        return (same ? order.in(order.state(), null) : order).told();
+        return (same ? order.withState(order.state(), null) : order).describe();
     }
 
     private static NodeLine line(
-            String node, MajorUpgrade order, @Nullable UpgradedNode told, SideLook look) {
+            String node,
+            MajorUpgrade order,
+            @Nullable UpgradeProgress told,
+            InactiveSideStatus look) {
         return switch (order.state()) {
             case BUILDING ->
                     told == null
@@ -101,7 +107,7 @@ record UpgradeReport(
             case REMOVING, OVER ->
                     new NodeLine(
                             node,
-                            told != null && told.step() != UpgradedNode.Step.READY
+                            told != null && told.step() != UpgradeProgress.Step.READY
                                     ? told.doing()
                                     : "still has its data",
                             null);
@@ -111,7 +117,7 @@ record UpgradeReport(
         };
     }
 
-    private static String follows(String node, MajorUpgrade order, SideLook look) {
+    private static String follows(String node, MajorUpgrade order, InactiveSideStatus look) {
         return (look.following().contains(node)
                         ? "replicates from "
                         : "is not confirmed to replicate from ")

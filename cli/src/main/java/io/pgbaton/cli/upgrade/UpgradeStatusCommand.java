@@ -7,8 +7,8 @@ import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.orders.UpgradeOrders;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.requests.UpgradeRequests;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class UpgradeStatusCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        UpgradeOrders upgrades = new UpgradeOrders(store, cluster, top().external().clock());
+        UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         Optional<MajorUpgrade> newest = upgrades.newest();
         if (newest.isEmpty()) {
             if (top().json()) {
@@ -58,13 +58,13 @@ final class UpgradeStatusCommand extends ClusterCommand {
         return 0;
     }
 
-    private SideLook look(Store store, String cluster, MajorUpgrade order) {
+    private InactiveSideStatus look(Store store, String cluster, MajorUpgrade order) {
         Optional<ClusterSpec> serving =
                 DeclaredFile.of(store, cluster)
                         .read()
                         .filter(_ -> UpgradeReport.PAIRED.contains(order.state()));
-        return serving.map(spec -> top().external().sides(spec, order))
-                .orElseGet(() -> new SideLook(null, List.of(), List.of()));
+        return serving.map(spec -> top().external().queryInactiveSide(spec, order))
+                .orElseGet(() -> new InactiveSideStatus(null, List.of(), List.of()));
     }
 
     private void print(UpgradeReport report) {
@@ -73,7 +73,7 @@ final class UpgradeStatusCommand extends ClusterCommand {
         if (behind != null) {
             top().out().println("lag         " + size(behind));
         }
-        SideLook.Compared compared = report.compared();
+        InactiveSideStatus.Compared compared = report.compared();
         if (compared != null) {
             top().out()
                     .printf(

@@ -264,7 +264,8 @@ class ApplyCommandTest {
         "pg1, pg1 is the primary in epoch 1",
         "pg2, pg2 is the candidate of a recovery to epoch 2 that is still in progress"
     })
-    void shouldRefuseToRemoveANodeThatARecoveryNeeds(String removed, String reason) throws IOException {
+    void shouldRefuseToRemoveANodeThatARecoveryNeeds(String removed, String reason)
+            throws IOException {
         // Given
         known();
         console.store

@@ -78,7 +78,7 @@ class ChangedAddressTest {
         console.store.put(
                 Key.identities("orders"),
                 KnownServers.atDeclaredAddresses(
-                        ClusterSpecReader.stored(Samples.YAML), CommandConsole.NOW));
+                        ClusterSpecReader.readStored(Samples.YAML), CommandConsole.NOW));
 
         // When
         int unidentified = apply(TYPO);
@@ -88,7 +88,7 @@ class ChangedAddressTest {
                         console.store.put(
                                 Key.identities("orders"),
                                 KnownServers.atDeclaredAddresses(
-                                        ClusterSpecReader.stored(other), CommandConsole.NOW));
+                                        ClusterSpecReader.readStored(other), CommandConsole.NOW));
         int identified = apply(other);
 
         // Then
@@ -109,7 +109,10 @@ class ChangedAddressTest {
                 .containsExactly(
                         new IdentityOverride(
                                 "pg2", "127.0.0.120:5432", "bob", "new rack", CommandConsole.NOW));
-        assertThat(keys.effective(keys.declared().read().orElseThrow()).nodeOrThrow("pg2").host())
+        assertThat(
+                        keys.effectiveSpec(keys.declaredFile().read().orElseThrow())
+                                .nodeOrThrow("pg2")
+                                .host())
                 .isEqualTo("127.0.0.120");
     }
 
@@ -146,7 +149,7 @@ class ChangedAddressTest {
     }
 
     private String stored() {
-        return DeclaredFile.of(console.store, "orders").inForce().orElseThrow().yaml();
+        return DeclaredFile.of(console.store, "orders").current().orElseThrow().yaml();
     }
 
     private int apply(String yaml, String... options) throws IOException {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Consent;
 import io.pgbaton.cluster.store.Key;
@@ -32,7 +32,7 @@ class RecoveryConsentTest {
     void shouldStoreTheConsentAndWaitForALaterEpoch() throws IOException {
         // Given
         behind();
-        DurabilityRule rule = Samples.rule(7, "pg2", 1, "pg3");
+        QuorumRule rule = Samples.rule(7, "pg2", 1, "pg3");
         Topology next =
                 new Topology(rule.epoch(), "pg2", rule, null, 2, CommandConsole.NOW, "went on");
         console.whileWaiting = () -> console.store.put(Key.topology("orders"), next);

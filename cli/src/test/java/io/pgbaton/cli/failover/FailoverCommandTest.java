@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
-import io.pgbaton.cluster.domain.FailoverRequest.State;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest.State;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class FailoverCommandTest {
 
-    private static final Key<FailoverRequest> KEY = Key.failover("orders");
+    private static final Key<ForcedFailoverRequest> KEY = Key.failover("orders");
     private static final FailoverReport FOUND =
             new FailoverReport(
                     "pg1",
@@ -53,7 +53,7 @@ class FailoverCommandTest {
                     0L);
 
     private final CommandConsole console = new CommandConsole();
-    private final List<FailoverRequest> asked = new ArrayList<>();
+    private final List<ForcedFailoverRequest> asked = new ArrayList<>();
 
     @BeforeEach
     void aCluster() {
@@ -88,7 +88,7 @@ class FailoverCommandTest {
                         """)
                 .contains("done: forced");
         assertThat(console.questions).hasSize(1);
-        assertThat(asked).extracting(FailoverRequest::dryRun).containsExactly(true, false);
+        assertThat(asked).extracting(ForcedFailoverRequest::dryRun).containsExactly(true, false);
         assertThat(asked.getLast().without()).containsExactly("pg3");
         assertThat(asked.getLast().author()).isEqualTo("ann");
         assertThat(asked.getLast().why()).isEqualTo("it burns");
@@ -106,7 +106,7 @@ class FailoverCommandTest {
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err()).contains("\"users\" does not match the cluster's name");
-        assertThat(asked).extracting(FailoverRequest::dryRun).containsExactly(true);
+        assertThat(asked).extracting(ForcedFailoverRequest::dryRun).containsExactly(true);
     }
 
     @Test
@@ -141,7 +141,7 @@ class FailoverCommandTest {
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.out()).contains("NO  primary    pg1 is healthy; use pgbaton switchover");
-        assertThat(asked).extracting(FailoverRequest::dryRun).containsExactly(true);
+        assertThat(asked).extracting(ForcedFailoverRequest::dryRun).containsExactly(true);
     }
 
     @Test
@@ -188,8 +188,9 @@ class FailoverCommandTest {
                         answer(
                                 order ->
                                         order.dryRun()
-                                                ? order.answered(State.CHECKED, null, FOUND)
-                                                : order.answered(
+                                                ? order.endedWithoutChange(
+                                                        State.CHECKED, null, FOUND)
+                                                : order.endedWithoutChange(
                                                         State.REFUSED, "it changed", HEALTHY));
 
         // When
@@ -226,7 +227,7 @@ class FailoverCommandTest {
                         answer(
                                 order -> {
                                     if (order.dryRun()) {
-                                        return order.answered(State.CHECKED, null, found);
+                                        return order.endedWithoutChange(State.CHECKED, null, found);
                                     }
                                     return order.waiting()
                                             ? order.running(new Epoch(4), found)
@@ -234,9 +235,9 @@ class FailoverCommandTest {
                                 });
     }
 
-    private void answer(UnaryOperator<FailoverRequest> decision) {
-        FailoverRequest order = console.store.get(KEY).orElseThrow().value();
-        if (order.over()) {
+    private void answer(UnaryOperator<ForcedFailoverRequest> decision) {
+        ForcedFailoverRequest order = console.store.get(KEY).orElseThrow().value();
+        if (order.hasEnded()) {
             return;
         }
         if (order.waiting()) {
@@ -246,8 +247,8 @@ class FailoverCommandTest {
     }
 
     private static Topology sealed() {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg1", "pg3")), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg1", "pg3")), 1);
         return new Topology(
                 new Epoch(4), "pg2", rule, null, 2, CommandConsole.NOW, "forced by ann: it burns");
     }

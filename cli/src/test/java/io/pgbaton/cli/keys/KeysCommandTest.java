@@ -6,7 +6,7 @@ import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
-import io.pgbaton.cluster.store.PutBack;
+import io.pgbaton.cluster.store.RestoredKeysFlag;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class KeysCommandTest {
         assertThat(after.store.get(Key.topology("orders")).orElseThrow().value())
                 .isEqualTo(Samples.topology());
         assertThat(after.store.get(Key.putBack("orders")).orElseThrow().value())
-                .isEqualTo(new PutBack("ann", CommandConsole.NOW, CommandConsole.NOW));
+                .isEqualTo(new RestoredKeysFlag("ann", CommandConsole.NOW, CommandConsole.NOW));
     }
 
     @Test

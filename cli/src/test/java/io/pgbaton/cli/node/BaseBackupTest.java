@@ -21,11 +21,11 @@ class BaseBackupTest {
 
     private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
     @TempDir private Path folder;
-    private Binaries binaries;
+    private PostgresTools binaries;
 
     @BeforeEach
     void theProgramsFolder() {
-        binaries = new Binaries(folder);
+        binaries = new PostgresTools(folder);
     }
 
     @Test
@@ -39,12 +39,12 @@ class BaseBackupTest {
 
         // When
         CompletableFuture<Boolean> copied = CompletableFuture.supplyAsync(this::copy);
-        await().until(() -> Integer.valueOf(43).equals(binaries.copied()));
+        await().until(() -> Integer.valueOf(43).equals(binaries.backupPercent()));
         Files.createFile(folder.resolve("looked"));
 
         // Then
         assertThat(copied.get(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(binaries.copied()).isNull();
+        assertThat(binaries.backupPercent()).isNull();
     }
 
     @Test
@@ -54,7 +54,7 @@ class BaseBackupTest {
 
         // Then
         assertThat(copy()).isFalse();
-        assertThat(binaries.copied()).isNull();
+        assertThat(binaries.backupPercent()).isNull();
     }
 
     private boolean copy() {

@@ -14,7 +14,7 @@ class ControlFileTest {
         ControlFile primary = control(300, 32);
 
         // When, Then
-        assertThat(own.raisedFor(primary))
+        assertThat(own.settingsToRaise(primary))
                 .containsExactly(new AutoConf.Setting("max_connections", "300"));
     }
 
@@ -23,10 +23,11 @@ class ControlFileTest {
         // Given
         Map<String, String> files =
                 Map.of("max_connections", "400", "max_locks_per_transaction", "32");
-        ControlFile own = control(100, 64).configured(name -> files.getOrDefault(name, ""));
+        ControlFile own =
+                control(100, 64).withConfiguredLimits(name -> files.getOrDefault(name, ""));
 
         // When, Then
-        assertThat(own.raisedFor(control(300, 64)))
+        assertThat(own.settingsToRaise(control(300, 64)))
                 .containsExactly(new AutoConf.Setting("max_locks_per_transaction", "64"));
     }
 

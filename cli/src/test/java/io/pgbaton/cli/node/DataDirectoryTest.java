@@ -43,7 +43,7 @@ class DataDirectoryTest {
 
         // When, Then
         assertThat(directory.promise()).isEqualTo(Promise.NONE);
-        assertThat(directory.standby()).isFalse();
+        assertThat(directory.isStandby()).isFalse();
         assertThat(directory.running()).isFalse();
     }
 }

@@ -38,7 +38,7 @@ class DataReplacementTest {
         directory.working().moveIntoPlace(FOLLOW);
 
         // Then
-        assertThat(directory.standby()).isTrue();
+        assertThat(directory.isStandby()).isTrue();
         assertThat(directory.promise()).isEqualTo(Promise.parse("5_90"));
         assertThat(directory.paths().previousData().resolve("postgresql.auto.conf"))
                 .content()

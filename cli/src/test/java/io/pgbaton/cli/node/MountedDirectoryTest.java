@@ -65,7 +65,7 @@ class MountedDirectoryTest {
 
         // Then
         assertThat(again.wasInterrupted()).isFalse();
-        assertThat(again.standby()).isTrue();
+        assertThat(again.isStandby()).isTrue();
         assertThat(again.promise()).isEqualTo(Promise.parse("4_77"));
         assertThat(data.resolve("base/1")).isDirectory();
         assertThat(data).isDirectoryNotContaining("glob:**pgsql_tmp*");

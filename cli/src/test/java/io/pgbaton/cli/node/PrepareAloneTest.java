@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ class PrepareAloneTest {
     void shouldReportWhyEtcdDeniesAccess() {
         // Given
         made(data.resolve("standby.signal"));
-        console.store.away(new StoreRefuses("127.0.0.1:2379 asks for a user", null));
+        console.store.away(new StoreAccessDenied("127.0.0.1:2379 asks for a user", null));
         console.whileWaiting = () -> console.store.away(false);
 
         // When

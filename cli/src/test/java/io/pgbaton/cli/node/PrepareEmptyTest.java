@@ -3,8 +3,8 @@ package io.pgbaton.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Samples;
-import io.pgbaton.cli.Trouble;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.io.IOException;
@@ -117,7 +117,7 @@ class PrepareEmptyTest {
         Files.createDirectory(data);
         console.whileWaiting =
                 () -> {
-                    throw new Trouble("stopped by the test");
+                    throw new CommandException("stopped by the test");
                 };
 
         // When

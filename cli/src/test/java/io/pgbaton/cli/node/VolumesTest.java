@@ -3,7 +3,7 @@ package io.pgbaton.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.cli.Trouble;
+import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class VolumesTest {
         // When: the data directory has been deleted
         DataFiles.deleteRecursively(data);
         Volumes volumes = Volumes.read(noted);
-        volumes.empty();
+        volumes.deleteServerFiles();
 
         // Then
         assertThat(volumes.wal()).isEqualTo(Optional.of(log));
@@ -63,14 +63,14 @@ class VolumesTest {
             Files.createSymbolicLink(data.resolve("pg_wal"), log);
         }
         Volumes volumes = Volumes.of(copy);
-        volumes.requireNoOther(copy);
+        volumes.requireUnusedByOtherServers(copy);
         Process server = new ProcessBuilder("sleep", "infinity").directory(living.toFile()).start();
 
         // When / Then
         try {
-            volumes.requireNoOther(living);
-            assertThatThrownBy(() -> volumes.requireNoOther(copy))
-                    .isInstanceOf(Trouble.class)
+            volumes.requireUnusedByOtherServers(living);
+            assertThatThrownBy(() -> volumes.requireUnusedByOtherServers(copy))
+                    .isInstanceOf(CommandException.class)
                     .hasMessageStartingWith(
                             log + " is also used by the running server on " + living);
         } finally {
@@ -87,8 +87,8 @@ class VolumesTest {
         Volumes volumes = new Volumes(List.of(), Optional.of(log), "17");
 
         // When / Then
-        assertThatThrownBy(volumes::empty)
-                .isInstanceOf(Trouble.class)
+        assertThatThrownBy(volumes::deleteServerFiles)
+                .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith(invoices + " is not a WAL file");
         assertThat(log.resolve("00000002.history")).exists();
     }

@@ -36,7 +36,7 @@ class WorkingDataTest {
         directory.working().moveIntoPlace(FOLLOW);
 
         // Then
-        assertThat(directory.standby()).isTrue();
+        assertThat(directory.isStandby()).isTrue();
         assertThat(directory.promise()).isEqualTo(Promise.parse("4_77"));
         assertThat(Files.readString(data.resolve("postgresql.conf"))).isEqualTo("port = 5432\n");
         AutoConf conf = autoConf();

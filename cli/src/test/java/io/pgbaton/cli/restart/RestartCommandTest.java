@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.RestartRequest.State;
 import io.pgbaton.cluster.domain.RestartRequest.Step;
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.util.List;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class RestartCommandTest {
 
     private static final Key<RestartRequest> KEY = Key.restart("orders");
-    private static final List<Stop> STOPS =
+    private static final List<RestartStep> STOPS =
             List.of(
-                    Stop.waiting("pg2", false, List.of("max_connections")),
-                    Stop.waiting("pg1", true, List.of("max_connections")));
+                    RestartStep.waiting("pg2", false, List.of("max_connections")),
+                    RestartStep.waiting("pg1", true, List.of("max_connections")));
 
     private final CommandConsole console = new CommandConsole();
 
@@ -37,8 +37,8 @@ class RestartCommandTest {
         decides(
                 request ->
                         request.waiting()
-                                ? request.planned(STOPS)
-                                : request.stepped(next(request), CommandConsole.NOW));
+                                ? request.withPlan(STOPS)
+                                : request.withStep(next(request), CommandConsole.NOW));
 
         // When
         int exit = console.run("restart", "--author", "ann");
@@ -65,7 +65,7 @@ class RestartCommandTest {
         decides(
                 request ->
                         request.waiting()
-                                ? request.planned(STOPS)
+                                ? request.withPlan(STOPS)
                                 : request.ended(State.STOPPED, "pg2 did not come back"));
 
         // When
@@ -81,7 +81,7 @@ class RestartCommandTest {
     @Test
     void shouldOnlyShowThePlanOnADryRun() {
         // Given
-        decides(request -> request.planned(STOPS));
+        decides(request -> request.withPlan(STOPS));
 
         // When
         int exit = console.run("restart", "--dry-run");
@@ -97,9 +97,9 @@ class RestartCommandTest {
         // Given
         console.store.put(
                 KEY,
-                RestartRequest.ask("1", "bob", null, false, CommandConsole.NOW)
-                        .planned(STOPS)
-                        .stepped(Step.RESTARTING, CommandConsole.NOW));
+                RestartRequest.request("1", "bob", null, false, CommandConsole.NOW)
+                        .withPlan(STOPS)
+                        .withStep(Step.RESTARTING, CommandConsole.NOW));
 
         // When
         int refused = console.run("restart");

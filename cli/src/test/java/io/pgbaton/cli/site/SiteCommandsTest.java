@@ -6,8 +6,8 @@ import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.SiteText;
@@ -20,32 +20,33 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the site commands at site b, with a simulated decider that responds while they wait. */
 class SiteCommandsTest {
-    private static final Key<SiteTake> ORDER = Key.siteTake("orders");
+    private static final Key<SiteActivationRequest> ORDER = Key.siteTake("orders");
     private static final SwitchoverReport.Check LOST =
-            new SwitchoverReport.Check(SiteTake.LOST, true, "what came after noon");
+            new SwitchoverReport.Check(SiteActivationRequest.LOST, true, "what came after noon");
 
     private final CommandConsole console = new CommandConsole();
-    private final List<SiteTake> asked = new ArrayList<>();
+    private final List<SiteActivationRequest> asked = new ArrayList<>();
 
     SiteCommandsTest() {
         console.store
                 .put(
                         Key.file("orders"),
                         new StoredSpec(
-                                SiteText.at(ClusterFiles.twoSitesText(""), "b"),
+                                SiteText.forSite(ClusterFiles.twoSitesText(""), "b"),
                                 "ann",
                                 CommandConsole.NOW))
                 .put(Key.topology("orders"), Samples.adopted());
         console.whileWaiting =
                 () -> {
-                    SiteTake order = console.store.get(ORDER).orElseThrow().value();
+                    SiteActivationRequest order = console.store.get(ORDER).orElseThrow().value();
                     asked.add(order);
-                    SiteTake checked = order.checked(List.of(LOST));
+                    SiteActivationRequest checked = order.withChecks(List.of(LOST));
                     console.store.put(
                             ORDER,
-                            checked.over()
+                            checked.hasEnded()
                                     ? checked
-                                    : checked.ended(SiteTake.State.DONE, "site b serves"));
+                                    : checked.ended(
+                                            SiteActivationRequest.State.DONE, "site b serves"));
                 };
     }
 
@@ -74,7 +75,7 @@ class SiteCommandsTest {
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .contains("\"a\" does not match the site's name, b; nothing was changed");
-        assertThat(asked).singleElement().matches(SiteTake::dryRun);
+        assertThat(asked).singleElement().matches(SiteActivationRequest::dryRun);
     }
 
     @Test

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.store.AppliedPool;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.status.MonitorReport;
@@ -34,12 +34,13 @@ class StatusCommandTest {
                 .put(Key.topology("orders"), Samples.topology())
                 .put(
                         Key.outlook("orders"),
-                        new Outlook(
+                        new FailureForecast(
                                 new Epoch(2),
                                 List.of(
-                                        new Outlook.Loss("pg2", false, "pg3 takes over"),
-                                        new Outlook.Loss("pg3", true, "writes wait for it"),
-                                        new Outlook.Loss("vantage a", false, "nothing changes"))))
+                                        new FailureForecast.Loss("pg2", false, "pg3 takes over"),
+                                        new FailureForecast.Loss("pg3", true, "writes wait for it"),
+                                        new FailureForecast.Loss(
+                                                "vantage a", false, "nothing changes"))))
                 .put(Key.recovery("orders"), Samples.journal(RecoveryPhase.DONE))
                 .put(
                         Key.decider("orders"),
@@ -106,7 +107,7 @@ class StatusCommandTest {
         // Given
         console.store.put(
                 Key.verdict("orders"),
-                new StandingVerdict(
+                new CurrentVerdict(
                         new Epoch(2),
                         "pg2",
                         "disk-full",
@@ -191,7 +192,7 @@ class StatusCommandTest {
         CommandConsole after = new CommandConsole();
         after.store
                 .put(Key.topology("orders"), Samples.topology())
-                .put(Key.majorUpgrade("orders"), order.in(MajorUpgrade.State.OVER, null));
+                .put(Key.majorUpgrade("orders"), order.withState(MajorUpgrade.State.OVER, null));
 
         // When
         after.run("status");

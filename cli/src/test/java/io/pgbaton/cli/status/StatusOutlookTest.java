@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
@@ -33,7 +33,8 @@ class StatusOutlookTest {
                 .put(Key.decider("orders"), new Member("c1", "127.0.0.61:8082", CommandConsole.NOW))
                 .put(
                         Key.outlook("orders"),
-                        new Outlook(EPOCH, List.of(new Outlook.Loss("pg2", false, PROMISE))));
+                        new FailureForecast(
+                                EPOCH, List.of(new FailureForecast.Loss("pg2", false, PROMISE))));
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.SwitchoverRequest.State;
@@ -59,7 +59,7 @@ class SwitchoverCommandTest {
                                 "pg1",
                                 "to pg2",
                                 CommandConsole.NOW)
-                        .with(new Journal.Step("pause", CommandConsole.NOW, 7.25, null)));
+                        .withStep(new Journal.Step("pause", CommandConsole.NOW, 7.25, null)));
 
         // When
         int exit = console.run("switchover", "--to", "pg2", "--author", "ann");
@@ -99,7 +99,10 @@ class SwitchoverCommandTest {
     @Test
     void shouldReportWhyItWasRefused() {
         // Given
-        decides(request -> request.answered(State.REFUSED, "the pre-flight report objects", BAD));
+        decides(
+                request ->
+                        request.endedWithoutChange(
+                                State.REFUSED, "the pre-flight report objects", BAD));
 
         // When
         int exit = console.run("switchover");
@@ -113,7 +116,7 @@ class SwitchoverCommandTest {
     @Test
     void shouldOnlyRunChecksOnADryRun() {
         // Given
-        decides(request -> request.answered(State.CHECKED, null, GOOD));
+        decides(request -> request.endedWithoutChange(State.CHECKED, null, GOOD));
 
         // When
         int exit = console.run("switchover", "--dry-run");
@@ -127,7 +130,7 @@ class SwitchoverCommandTest {
     @Test
     void shouldFailADryRunThatFindsABlocker() {
         // Given
-        decides(request -> request.answered(State.CHECKED, null, BAD));
+        decides(request -> request.endedWithoutChange(State.CHECKED, null, BAD));
 
         // When
         int exit = console.run("switchover", "--dry-run", "--json");
@@ -140,7 +143,7 @@ class SwitchoverCommandTest {
     @Test
     void shouldScheduleASwitchoverWithoutWaitingForIt() {
         // Given
-        decides(request -> request.answered(State.CHECKED, null, GOOD));
+        decides(request -> request.endedWithoutChange(State.CHECKED, null, GOOD));
 
         // When
         int exit = console.run("switchover", "--at", "2026-11-22T02:00:00Z");
@@ -156,7 +159,7 @@ class SwitchoverCommandTest {
     @Test
     void shouldNotScheduleASwitchoverThatWouldBeRefusedNow() {
         // Given
-        decides(request -> request.answered(State.CHECKED, null, BAD));
+        decides(request -> request.endedWithoutChange(State.CHECKED, null, BAD));
 
         // When
         int exit = console.run("switchover", "--at", "2026-11-22T02:00:00Z");
@@ -269,7 +272,7 @@ class SwitchoverCommandTest {
     @Test
     void shouldStoreTheDrainOptionsWithAScheduledSwitchover() {
         // Given
-        decides(request -> request.answered(State.CHECKED, null, GOOD));
+        decides(request -> request.endedWithoutChange(State.CHECKED, null, GOOD));
 
         // When
         int exit = console.run("switchover", "--at", "2026-11-22T02:00:00Z", "--terminate");
@@ -283,7 +286,10 @@ class SwitchoverCommandTest {
     @Test
     void shouldWarnWhenAnOlderCoordinatorDropsTheDrainOptions() {
         // Given
-        decides(request -> request.draining(null).answered(State.CHECKED, null, GOOD));
+        decides(
+                request ->
+                        request.withDrainOptions(null)
+                                .endedWithoutChange(State.CHECKED, null, GOOD));
 
         // When
         console.run("switchover", "--dry-run", "--drain-timeout", "30s");
@@ -304,7 +310,7 @@ class SwitchoverCommandTest {
     }
 
     private static SwitchoverRequest waiting() {
-        return SwitchoverRequest.ask("1", "ann", "pg2", null, false, CommandConsole.NOW);
+        return SwitchoverRequest.request("1", "ann", "pg2", null, false, CommandConsole.NOW);
     }
 
     private SwitchoverRequest asked() {
@@ -324,8 +330,7 @@ class SwitchoverCommandTest {
     }
 
     private static Topology sealed(String primary) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(4), primary, new TreeSet<>(List.of("pg3")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(4), primary, new TreeSet<>(List.of("pg3")), 1);
         return new Topology(new Epoch(4), primary, rule, null, 2, CommandConsole.NOW, "sealed");
     }
 }

@@ -23,9 +23,9 @@ class StepCommandTest {
                 Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW));
         put(
                 Samples.upgrade()
-                        .exchanged(Samples.YAML, Lsn.ZERO, "moved to PostgreSQL 18 by ann")
-                        .in(State.FOLLOWING, null));
-        console.whileWaiting = () -> put(order().in(State.OVER, null));
+                        .withSidesSwitched(Samples.YAML, Lsn.ZERO, "moved to PostgreSQL 18 by ann")
+                        .withState(State.FOLLOWING, null));
+        console.whileWaiting = () -> put(order().withState(State.OVER, null));
     }
 
     @Test

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
-import io.pgbaton.cluster.domain.UpgradedNode;
-import io.pgbaton.cluster.domain.UpgradedNode.Step;
+import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.UpgradeProgress.Step;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.operations.upgrade.SideLook;
+import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,11 +29,11 @@ class UpgradeStatusCommandTest {
     void shouldReportThatTheSidesCanBeSwitched() {
         // Given
         console.sides =
-                new SideLook(
+                new InactiveSideStatus(
                         3L << 20,
                         List.of("pg1-18", "pg2-18", "pg3-18"),
                         List.of(),
-                        new SideLook.Compared(215, 211));
+                        new InactiveSideStatus.Compared(215, 211));
 
         // When
         int exit = console.run("major-upgrade", "status");
@@ -61,10 +61,11 @@ class UpgradeStatusCommandTest {
         console.store
                 .put(
                         Key.majorUpgrade("orders"),
-                        Samples.upgrade().in(State.BUILDING, "pg3-18 copies pg3"))
+                        Samples.upgrade().withState(State.BUILDING, "pg3-18 copies pg3"))
                 .put(Key.upgraded("orders", "pg3-18"), copying("pg3-18", "u1"))
                 .put(Key.upgraded("orders", "pg1-18"), copying("pg1-18", "an earlier one"));
-        console.sides = new SideLook(null, List.of(), List.of("pg2 cannot be asked: refused"));
+        console.sides =
+                new InactiveSideStatus(null, List.of(), List.of("pg2 cannot be asked: refused"));
 
         // When
         int exit = console.run("major-upgrade", "status");
@@ -103,13 +104,15 @@ class UpgradeStatusCommandTest {
     }
 
     private void building(String answer) {
-        console.store.put(Key.majorUpgrade("orders"), Samples.upgrade().in(State.BUILDING, answer));
+        console.store.put(
+                Key.majorUpgrade("orders"), Samples.upgrade().withState(State.BUILDING, answer));
     }
 
     @Test
     void shouldPrintOneDocument() {
         // Given
-        console.sides = new SideLook(512L, List.of("pg3-18"), List.of("pg1-18 does not follow"));
+        console.sides =
+                new InactiveSideStatus(512L, List.of("pg3-18"), List.of("pg1-18 does not follow"));
 
         // When
         console.run("major-upgrade", "status", "--json");
@@ -122,8 +125,8 @@ class UpgradeStatusCommandTest {
                 .contains("\"doing\" : \"is not confirmed to replicate from pg3-18\"");
     }
 
-    private static UpgradedNode copying(String node, String order) {
-        return new UpgradedNode(
+    private static UpgradeProgress copying(String node, String order) {
+        return new UpgradeProgress(
                 node, order, Step.WORKING, null, "copies pg3", 43, CommandConsole.NOW);
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.adapter;
 
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.EvidenceBook;
 import io.pgbaton.coordinator.domain.LastAnswer;
+import io.pgbaton.coordinator.domain.LatestObservations;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class EvidenceFeed {
     /** A vantage that has answered no poll for this long counts as unreachable. */
     private static final Duration UNHEARD = Duration.ofSeconds(3);
 
-    private final EvidenceBook book = new EvidenceBook();
+    private final LatestObservations book = new LatestObservations();
     private final Map<String, Answer> answers = new HashMap<>();
     private final Map<String, Long> toldAt = new HashMap<>();
     private final LongSupplier nanos;
@@ -51,7 +51,7 @@ public final class EvidenceFeed {
      * vantages.
      */
     public synchronized void add(NodeObserved seen) {
-        if (isUnheard(seen.vantage()) && take(seen, nanos.getAsLong())) {
+        if (isUnresponsive(seen.vantage()) && take(seen, nanos.getAsLong())) {
             wake();
         }
     }
@@ -64,7 +64,7 @@ public final class EvidenceFeed {
      *     its observations is unknown
      * @param askedNanos {@link System#nanoTime} before the request was sent
      */
-    public synchronized void answered(
+    public synchronized void addPollResponse(
             String vantage, @Nullable Instant clock, long askedNanos, List<NodeObserved> seen) {
         long now = nanos.getAsLong();
         if (clock == null && !book.exchanged(vantage)) {
@@ -90,12 +90,12 @@ public final class EvidenceFeed {
      * Returns whether this vantage should be polled, because it has not reported recently or at
      * all.
      */
-    public synchronized boolean wantsAnswer(String vantage) {
+    public synchronized boolean needsPoll(String vantage) {
         return silentFor(vantage, SILENCE);
     }
 
     /** Returns whether this vantage has not responded despite repeated polls. */
-    public synchronized boolean isUnheard(String vantage) {
+    public synchronized boolean isUnresponsive(String vantage) {
         return silentFor(vantage, UNHEARD);
     }
 
@@ -105,7 +105,7 @@ public final class EvidenceFeed {
     }
 
     /** Returns the latest observations with their current ages. */
-    public synchronized Evidence now() {
+    public synchronized Evidence snapshot() {
         return book.at(nanos.getAsLong());
     }
 

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.adapter;
 
 import io.pgbaton.cluster.domain.FleetLedger;
+import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.Replica;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
@@ -19,16 +19,16 @@ public final class FleetFeed implements AutoCloseable {
     private static final Duration LIST_EVERY = Duration.ofSeconds(10);
 
     private final Store store;
-    private final Replica replica;
+    private final EtcdCache replica;
 
     public FleetFeed(Store store) {
         this.store = store;
-        this.replica = new Replica(store, Key.fleet().path(), news -> {});
+        this.replica = new EtcdCache(store, Key.fleet().path(), news -> {});
     }
 
     /** Starts watching etcd. Returns immediately, even if etcd is unreachable. */
     public void start() {
-        replica.follow(LIST_EVERY);
+        replica.startSyncing(LIST_EVERY);
     }
 
     /**
@@ -36,14 +36,15 @@ public final class FleetFeed implements AutoCloseable {
      *
      * @throws StoreUnavailable if etcd has to be read and is unavailable
      */
-    public Optional<Versioned<FleetLedger>> now() {
+    public Optional<Versioned<FleetLedger>> currentLedger() {
         return replica.current()
-                ? replica.at(Key.fleet().path()).map(entry -> store.read(entry, FleetLedger.class))
+                ? replica.entryAt(Key.fleet().path())
+                        .map(entry -> store.read(entry, FleetLedger.class))
                 : store.get(Key.fleet());
     }
 
     /** Reloads the cache after etcd has lost data. */
-    public void lost() {
+    public void reloadAfterDataLoss() {
         replica.refresh();
     }
 

@@ -47,14 +47,14 @@ public final class KafkaFallback implements AutoCloseable {
 
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            look();
+            startOrStopConsumer();
             LockSupport.parkNanos(EVERY.toNanos());
         }
         end();
     }
 
     /** Starts or stops the Kafka consumer as needed. Called once a second. */
-    void look() {
+    void startOrStopConsumer() {
         boolean wanted = needed.getAsBoolean();
         changes = wanted == (open != null) ? 0 : changes + 1;
         if (changes < PATIENCE) {

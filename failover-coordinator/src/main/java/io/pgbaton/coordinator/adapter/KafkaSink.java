@@ -5,7 +5,7 @@ import io.pgbaton.connect.bus.Topics;
 import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.Topic;
-import io.pgbaton.operations.alerts.TellingPace;
+import io.pgbaton.operations.alerts.AlertClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -55,21 +55,21 @@ public final class KafkaSink implements EventSink, AutoCloseable {
             if (wanted.getAsBoolean()) {
                 look();
             }
-            LockSupport.parkNanos(TellingPace.taken(EVERY).toNanos());
+            LockSupport.parkNanos(AlertClock.toRealTime(EVERY).toNanos());
         }
     }
 
     private void look() {
         Topics.State state = topics.get();
         expected |= state instanceof Topics.State.Checked;
-        trouble = expected ? troubleOf(state) : Optional.empty();
+        trouble = expected ? alertText(state) : Optional.empty();
     }
 
     /**
      * Returns the alert text for Kafka's state, or empty if Kafka is healthy. The Kafka client's
      * own error may quote its login settings, so that error goes only to the log.
      */
-    static Optional<String> troubleOf(Topics.State state) {
+    static Optional<String> alertText(Topics.State state) {
         return switch (state) {
             case Topics.State.Unreachable _ ->
                     Optional.of(
@@ -95,7 +95,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     }
 
     @Override
-    public Optional<String> trouble() {
+    public Optional<String> deliveryError() {
         return trouble;
     }
 

@@ -84,7 +84,7 @@ public final class MonitorDirectory {
         resolvedAt = System.nanoTime();
         for (Monitor monitor : monitors()) {
             try {
-                HostResolver.shared().keep(ServerAddress.parse(monitor.address()).host());
+                HostResolver.shared().cacheForOutage(ServerAddress.parse(monitor.address()).host());
             } catch (IllegalArgumentException e) {
                 LOG.debugf(
                         "invalid monitor address vantage=%s cause=%s",
@@ -100,7 +100,7 @@ public final class MonitorDirectory {
      *
      * @param failure the request's error, or null if the request succeeded
      */
-    void tell(Monitor monitor, @Nullable Throwable failure) {
+    void logRejection(Monitor monitor, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause == null) {
             told.remove(monitor.address());

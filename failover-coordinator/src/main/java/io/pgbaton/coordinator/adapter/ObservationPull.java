@@ -44,7 +44,7 @@ public final class ObservationPull implements AutoCloseable {
          * @param clock the monitor's wall clock at the time of the response, or null if unknown
          * @param askedNanos {@link System#nanoTime} before the request was sent
          */
-        void answered(
+        void handleResponse(
                 String vantage,
                 @Nullable Instant clock,
                 long askedNanos,
@@ -79,7 +79,7 @@ public final class ObservationPull implements AutoCloseable {
             if (deciding.getAsBoolean()) {
                 for (Monitor monitor : directory.monitors()) {
                     if (wanted.test(monitor.vantage())) {
-                        ask(monitor);
+                        pollAsync(monitor);
                     }
                 }
             }
@@ -91,20 +91,20 @@ public final class ObservationPull implements AutoCloseable {
     /**
      * Polls one monitor asynchronously, unless a request to it is outstanding or has just failed.
      */
-    private void ask(Monitor monitor) {
+    private void pollAsync(Monitor monitor) {
         long asked = System.nanoTime();
         Long after = notBefore.get(monitor.address());
         if (after != null && asked - after < 0) {
             return;
         }
         notBefore.put(monitor.address(), asked + TIMEOUT.plus(AFTER_FAILURE).toNanos());
-        client.ask(monitor.address(), TIMEOUT)
+        client.fetch(monitor.address(), TIMEOUT)
                 .whenComplete(
                         (answer, failure) -> {
-                            directory.tell(monitor, failure);
+                            directory.logRejection(monitor, failure);
                             if (answer != null) {
                                 notBefore.remove(monitor.address());
-                                sink.answered(
+                                sink.handleResponse(
                                         monitor.vantage(),
                                         answer.at(),
                                         asked,

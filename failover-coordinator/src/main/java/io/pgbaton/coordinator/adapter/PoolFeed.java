@@ -50,7 +50,7 @@ public final class PoolFeed {
     }
 
     /** Returns the reachability of each pool that any vantage has reported on recently. */
-    public synchronized Map<String, PoolReachability> now() {
+    public synchronized Map<String, PoolReachability> reachabilityByPool() {
         Map<String, PoolReachability> sights = new TreeMap<>();
         long oldest = System.nanoTime() - FRESH.toNanos();
         byPool.forEach(

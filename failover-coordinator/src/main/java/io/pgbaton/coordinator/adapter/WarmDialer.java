@@ -71,7 +71,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         if (kept == null || !kept.isOpen()) {
             return dialer.connect(address, login, timeout);
         }
-        return new KeptSession(kept, () -> dialer.connect(address, login, timeout));
+        return new PreopenedSession(kept, () -> dialer.connect(address, login, timeout));
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
     }
 
     /** Returns whether an idle connection is kept for this address and login. */
-    boolean keeps(NodeAddress address, Login login) {
+    boolean hasIdleConnection(NodeAddress address, Login login) {
         return idle.containsKey(new Kept(address, login));
     }
 

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -20,16 +20,16 @@ public final class DegradedAlert {
     }
 
     /** Raises or clears the alert. Call this method at every check of the current quorum rule. */
-    public void look(DurabilityRule rule) {
+    public void check(QuorumRule rule) {
         if (rule.n() >= asked) {
             alert.clear();
         } else if (rule.synchronous()) {
-            alert.open(
+            alert.raise(
                     Severity.WARNING,
                     "commits wait for only %d of the %d synchronous standbys that the cluster file specifies"
                             .formatted(rule.n(), asked));
         } else {
-            alert.open(
+            alert.raise(
                     Severity.CRITICAL,
                     "replication is asynchronous (n = 0): new commits may exist only on "
                             + rule.primary()

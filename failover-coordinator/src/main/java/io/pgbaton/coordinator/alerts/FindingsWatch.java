@@ -4,11 +4,11 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Findings;
 import io.pgbaton.coordinator.domain.finding.Forecast;
-import io.pgbaton.coordinator.domain.finding.Parts;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;
 import java.util.Set;
@@ -18,19 +18,22 @@ import java.util.function.LongSupplier;
 final class FindingsWatch {
 
     private final RecoveryContext context;
-    private final PartsWatch parts;
+    private final ComponentWatch parts;
     private final LastingFindings lasting;
     private final ObsoleteAlerts obsolete;
-    private final JournalBook book;
+    private final JournalStore book;
 
     /**
      * @param nanos a monotonic clock
      */
     FindingsWatch(
-            DeciderContext decider, RecoveryContext context, JournalBook book, LongSupplier nanos) {
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore book,
+            LongSupplier nanos) {
         this.book = book;
         this.context = context;
-        this.parts = new PartsWatch(decider, context.spec(), nanos);
+        this.parts = new ComponentWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
@@ -40,7 +43,7 @@ final class FindingsWatch {
                 .notices()
                 .outlook()
                 .filter(outlook -> outlook.epoch().equals(topology.epoch()))
-                .flatMap(Forecast::unreplaced)
+                .flatMap(Forecast::noSuccessorFinding)
                 .stream()
                 .toList();
     }
@@ -49,8 +52,8 @@ final class FindingsWatch {
      * Returns the state of pgbaton's own components. Call this method only while the primary is
      * healthy.
      */
-    Parts parts(Topology topology) {
-        return parts.now(topology, false);
+    ComponentStatus parts(Topology topology) {
+        return parts.snapshot(topology, false);
     }
 
     /**
@@ -60,7 +63,7 @@ final class FindingsWatch {
      * @param toldElsewhere the nodes that need no alert from this check, usually because another
      *     alert covers them
      */
-    void look(
+    void check(
             Topology topology,
             Judgement judgement,
             Evidence evidence,
@@ -74,10 +77,10 @@ final class FindingsWatch {
                             topology,
                             judgement,
                             evidence,
-                            parts.now(topology, !judgement.refusing().isEmpty()),
+                            parts.snapshot(topology, !judgement.refusing().isEmpty()),
                             following,
                             toldElsewhere);
-            lasting.look(topology.epoch(), found.isEmpty() ? unreplaced(topology) : found);
+            lasting.update(topology.epoch(), found.isEmpty() ? unreplaced(topology) : found);
         }
     }
 }

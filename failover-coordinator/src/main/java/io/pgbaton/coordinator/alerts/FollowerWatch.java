@@ -16,9 +16,9 @@ import java.util.function.LongSupplier;
 public final class FollowerWatch {
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final PartsWatch parts;
+    private final ComponentWatch parts;
     private final LastingFindings lasting;
-    private final PoolsBehind pools;
+    private final MisroutedPoolAlert pools;
     private final ObsoleteAlerts obsolete;
 
     /**
@@ -27,31 +27,34 @@ public final class FollowerWatch {
     public FollowerWatch(DeciderContext decider, RecoveryContext context, LongSupplier nanos) {
         this.decider = decider;
         this.context = context;
-        this.parts = new PartsWatch(decider, context.spec(), nanos);
+        this.parts = new ComponentWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
-        this.pools = new PoolsBehind(decider.store(), context, nanos);
+        this.pools = new MisroutedPoolAlert(decider.store(), context, nanos);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
     /** Returns whether this class resolves the named alert once its cause is gone. */
-    public static boolean looksAfter(String alert) {
-        return alert.equals(PoolsBehind.ALERT)
+    public static boolean ownsAlert(String alert) {
+        return alert.equals(MisroutedPoolAlert.ALERT)
                 || Arrays.stream(Finding.Kind.values())
                         .anyMatch(kind -> kind.label().equals(alert));
     }
 
     /** Returns the current findings about this site's components. */
-    public List<Finding> found(Topology followed) {
+    public List<Finding> findings(Topology followed) {
         return Findings.ofParts(
-                context.spec(), followed, decider.evidence().now(), parts.now(followed, false));
+                context.spec(),
+                followed,
+                decider.evidence().snapshot(),
+                parts.snapshot(followed, false));
     }
 
     /** Raises alerts for the findings that persist, unless the last check was very recent. */
-    public void look(Topology followed) {
+    public void check(Topology followed) {
         if (lasting.due()) {
             obsolete.clear(followed);
-            lasting.look(followed.epoch(), found(followed));
-            pools.look(followed);
+            lasting.update(followed.epoch(), findings(followed));
+            pools.check(followed);
         }
     }
 }

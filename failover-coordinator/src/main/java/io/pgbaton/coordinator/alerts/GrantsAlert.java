@@ -28,7 +28,7 @@ public final class GrantsAlert {
      * Raises or clears the alert. Call this method at every check of a cluster whose primary is
      * serving clients.
      */
-    public void look(Evidence evidence) {
+    public void check(Evidence evidence) {
         SortedSet<String> unread = new TreeSet<>();
         for (ClusterSpec.Node node : context.spec().nodes()) {
             evidence.state(node.name())
@@ -38,7 +38,7 @@ public final class GrantsAlert {
         if (unread.isEmpty()) {
             alert.clear();
         } else {
-            alert.open(
+            alert.raise(
                     Severity.CRITICAL,
                     "the monitor role lacks the privilege to read the replication status on "
                             + String.join(", ", unread)

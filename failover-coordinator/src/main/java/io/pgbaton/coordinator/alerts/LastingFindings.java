@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -73,13 +73,13 @@ final class LastingFindings {
      *
      * @param current the sealed epoch; in a new one, findings without an alert are timed from zero
      */
-    void look(Epoch current, Collection<Finding> found) {
+    void update(Epoch current, Collection<Finding> found) {
         long now = nanos.getAsLong();
         if (lookedAt != null) {
             observed += Math.min(now - lookedAt, LONGEST_STEP.toNanos());
         }
         lookedAt = now;
-        if (!inherited && !inherit(now)) {
+        if (!inherited && !loadFiringAlerts(now)) {
             return;
         }
         if (!current.equals(epoch)) {
@@ -94,18 +94,19 @@ final class LastingFindings {
         Subject subject = new Subject(finding.kind(), finding.subject());
         Spell before = spells.getOrDefault(subject, new Spell(observed, now, false));
         boolean told =
-                before.told() || observed - before.since() >= finding.kind().patience().toNanos();
+                before.told()
+                        || observed - before.since() >= finding.kind().firingDelay().toNanos();
         spells.put(subject, new Spell(before.since(), now, told));
         if (told) {
             alert(subject)
-                    .open(
+                    .raise(
                             finding.critical() ? Severity.CRITICAL : Severity.WARNING,
                             finding.text());
         }
     }
 
     private boolean isOver(Subject subject, Spell spell, long now) {
-        boolean over = now - spell.last() >= subject.kind().settled().toNanos();
+        boolean over = now - spell.last() >= subject.kind().resolveDelay().toNanos();
         if (over && spell.told()) {
             alert(subject).clear();
         }
@@ -117,11 +118,11 @@ final class LastingFindings {
     }
 
     /** Loads the firing alerts from etcd, and returns whether that succeeded. */
-    private boolean inherit(long now) {
+    private boolean loadFiringAlerts(long now) {
         String prefix = Key.alertsPrefix(context.spec().name());
         try {
             for (Store.RawEntry entry : store.list(prefix).entries()) {
-                StandingAlert stands = store.read(entry, StandingAlert.class).value();
+                FiringAlert stands = store.read(entry, FiringAlert.class).value();
                 for (Finding.Kind kind : Finding.Kind.values()) {
                     if (kind.label().equals(stands.alert())) {
                         spells.put(

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
-import io.pgbaton.coordinator.adapter.StoreRollback;
+import io.pgbaton.coordinator.adapter.EtcdDataLossMarker;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.identity.DuplicateStandbys;
 import io.pgbaton.coordinator.identity.IdentityWatch;
@@ -43,7 +43,7 @@ final class ObsoleteAlerts {
      */
     void clear(Topology topology) {
         // etcd has the cluster's data again.
-        Alert.ofCluster(context, StoreRollback.LOST).clear();
+        Alert.ofCluster(context, EtcdDataLossMarker.LOST).clear();
         OF_STANDBYS.forEach(name -> Alert.ofNode(context, topology.primary(), name).clear());
         if (!compared) {
             compareWithClusterFile();
@@ -53,7 +53,7 @@ final class ObsoleteAlerts {
     private void compareWithClusterFile() {
         try {
             store.list(Key.alertsPrefix(context.spec().name())).entries().stream()
-                    .map(entry -> store.read(entry, StandingAlert.class).value())
+                    .map(entry -> store.read(entry, FiringAlert.class).value())
                     .filter(this::isAboutSomethingRemoved)
                     .forEach(alert -> context.events().clearAlert(alert.subject(), alert.alert()));
             compared = true;
@@ -62,7 +62,7 @@ final class ObsoleteAlerts {
         }
     }
 
-    private boolean isAboutSomethingRemoved(StandingAlert alert) {
+    private boolean isAboutSomethingRemoved(FiringAlert alert) {
         if (OF_STANDBYS.contains(alert.alert()) || OF_ANY_NODE.contains(alert.alert())) {
             return context.spec().node(alert.subject()).isEmpty();
         }

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -23,7 +23,7 @@ public final class SchedulerWatch {
 
     private final Store store;
     private final RecoveryContext context;
-    private final Since since;
+    private final Timers since;
     private final Alert alert;
 
     /**
@@ -32,7 +32,7 @@ public final class SchedulerWatch {
     public SchedulerWatch(Store store, RecoveryContext context, LongSupplier nanos) {
         this.store = store;
         this.context = context;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
         this.alert = Alert.ofBackups(context, "no-backup-scheduler");
     }
 
@@ -42,13 +42,13 @@ public final class SchedulerWatch {
      *
      * @throws io.pgbaton.cluster.store.StoreUnavailable if etcd cannot be read
      */
-    public void look() {
+    public void check() {
         boolean missing = missing();
-        Duration lasts = since.lasts(this, missing ? true : null);
+        Duration lasts = since.track(this, missing ? true : null);
         if (!missing) {
             alert.clear();
         } else if (lasts.compareTo(PATIENCE) >= 0) {
-            alert.open(
+            alert.raise(
                     Severity.CRITICAL,
                     "no backup-scheduler is active for cluster "
                             + context.spec().name()

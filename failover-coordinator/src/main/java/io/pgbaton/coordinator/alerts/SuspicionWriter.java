@@ -5,7 +5,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.StepGuard;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Instant;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * series of refused connections, and deleted when no vantage is refused any more. The
  * pool-configurators limit the length of the pause; this class has no timer.
  *
- * <p>The writes run in order on a background thread, with a separate {@link JournalBook}. No
+ * <p>The writes run in order on a background thread, with a separate {@link JournalStore}. No
  * decision depends on a suspicion, so failure detection does not wait for etcd.
  */
 final class SuspicionWriter implements AutoCloseable {
@@ -27,7 +27,7 @@ final class SuspicionWriter implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(SuspicionWriter.class);
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final Lease lease;
     private final ExecutorService beside =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("suspicion").factory());
@@ -43,7 +43,7 @@ final class SuspicionWriter implements AutoCloseable {
     /**
      * @param book a book for the exclusive use of this writer
      */
-    SuspicionWriter(RecoveryContext context, JournalBook book, Lease lease) {
+    SuspicionWriter(RecoveryContext context, JournalStore book, Lease lease) {
         this.context = context;
         this.book = book;
         this.lease = lease;
@@ -82,7 +82,7 @@ final class SuspicionWriter implements AutoCloseable {
     }
 
     private void put(@Nullable Suspicion suspicion) {
-        write(() -> book.notices().suspicion(suspicion, suspicion == null ? 0 : lease.id()));
+        write(() -> book.notices().writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
     }
 
     private void write(Runnable work) {

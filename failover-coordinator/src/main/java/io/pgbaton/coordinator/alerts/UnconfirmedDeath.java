@@ -1,15 +1,15 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.DryCheck;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Quorum;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.List;
@@ -31,45 +31,46 @@ public final class UnconfirmedDeath {
     private static final Duration LASTING = Duration.ofSeconds(1);
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final Refusals refusals;
-    private final Since since;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
     public UnconfirmedDeath(
-            RecoveryContext context, JournalBook book, Refusals refusals, LongSupplier nanos) {
+            RecoveryContext context, JournalStore book, Refusals refusals, LongSupplier nanos) {
         this.context = context;
         this.book = book;
         this.refusals = refusals;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
      * Examines a judgement that does not convict the primary, and reports a refusal once the
      * condition has persisted.
      */
-    public void tell(Topology topology, Judgement judgement, Evidence evidence) {
-        boolean unconfirmed = judgement.proven() || !judgement.unread().isEmpty();
-        Duration lasts = since.lasts(this, unconfirmed ? true : null);
+    public void reportIfPersistent(Topology topology, Judgement judgement, Evidence evidence) {
+        boolean unconfirmed =
+                judgement.deadButUnconfirmed() || !judgement.unreadableVoters().isEmpty();
+        Duration lasts = since.track(this, unconfirmed ? true : null);
         if (!unconfirmed || lasts.compareTo(LASTING) < 0) {
             return;
         }
         String primary = topology.primary();
-        if (!judgement.unread().isEmpty()) {
-            refusals.tell(
+        if (!judgement.unreadableVoters().isEmpty()) {
+            refusals.report(
                     topology.epoch(),
                     Veto.MONITOR_BLIND,
                     "most vantages cannot reach " + primary + ", but " + Veto.MONITOR_BLIND.text(),
                     unread(judgement));
             return;
         }
-        List<DurabilityRule> rules = Quorum.rules(topology, book.epochs());
-        DryCheck.automatic(context.spec(), rules, evidence, primary, primary)
+        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+        DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
                 .ifPresent(
                         refused ->
-                                refusals.tell(
+                                refusals.report(
                                         topology.epoch(),
                                         refused.veto(),
                                         primary + " is proven dead, but " + refused.veto().text(),
@@ -79,7 +80,7 @@ public final class UnconfirmedDeath {
     private static Map<String, String> unread(Judgement judgement) {
         Map<String, String> nodes = new TreeMap<>();
         judgement
-                .unread()
+                .unreadableVoters()
                 .forEach(
                         node ->
                                 nodes.put(

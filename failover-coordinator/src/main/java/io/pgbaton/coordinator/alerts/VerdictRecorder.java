@@ -3,12 +3,12 @@ package io.pgbaton.coordinator.alerts;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.VerdictKind;
-import io.pgbaton.cluster.store.StandingVerdict;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Judgement;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.Verdict;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.List;
@@ -32,35 +32,35 @@ final class VerdictRecorder {
             Set.of(VerdictKind.DISK_FULL, VerdictKind.READ_ONLY, VerdictKind.NO_LOGINS);
 
     private final RecoveryContext context;
-    private final JournalBook book;
-    private final Since since;
+    private final JournalStore book;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
-    VerdictRecorder(RecoveryContext context, JournalBook book, LongSupplier nanos) {
+    VerdictRecorder(RecoveryContext context, JournalStore book, LongSupplier nanos) {
         this.context = context;
         this.book = book;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     void update(Topology topology, Judgement judgement) {
         Verdict verdict = judgement.verdict();
         VerdictKind judged = verdict.kind();
         boolean lasts =
-                since.lasts(this, List.of(topology.epoch(), judged)).compareTo(LASTING) >= 0;
+                since.track(this, List.of(topology.epoch(), judged)).compareTo(LASTING) >= 0;
         boolean two = verdict instanceof Verdict.SplitBrain || verdict instanceof Verdict.Zombie;
-        Optional<StandingVerdict> known = book.notices().verdict();
+        Optional<CurrentVerdict> known = book.notices().verdict();
         boolean same =
                 known.map(k -> k.is(judged) && k.epoch().equals(topology.epoch()))
                         .orElse(judged == VerdictKind.HEALTHY);
         if (same || !(lasts || two)) {
             return;
         }
-        StandingVerdict next =
+        CurrentVerdict next =
                 judged == VerdictKind.HEALTHY
                         ? null
-                        : new StandingVerdict(
+                        : new CurrentVerdict(
                                 topology.epoch(),
                                 topology.primary(),
                                 judged.label(),
@@ -71,15 +71,17 @@ final class VerdictRecorder {
                 .ifPresent(k -> Alert.ofNode(context, k.primary(), k.verdict()).resolve());
         if (ALERTING.contains(judged)) {
             Alert.ofNode(context, topology.primary(), judged.label())
-                    .open(
+                    .raise(
                             Severity.CRITICAL,
                             "%s: %s; %s"
                                     .formatted(
-                                            topology.primary(), judgement.reason(), cure(verdict)));
+                                            topology.primary(),
+                                            judgement.reason(),
+                                            remedy(verdict)));
         }
     }
 
-    private static String cure(Verdict verdict) {
+    private static String remedy(Verdict verdict) {
         return switch (verdict) {
             case Verdict.DiskFull d ->
                     "free disk space on that node: check for unused replication slots, a failing archive_command, temporary files and logs";

@@ -33,7 +33,7 @@ public record Alert(RecoveryContext context, String subject, String name, String
     }
 
     /** Raises the alert, or updates its severity and text if it is already firing. */
-    public void open(Severity severity, String text) {
+    public void raise(Severity severity, String text) {
         context.events()
                 .publish(
                         new AlertOpened(

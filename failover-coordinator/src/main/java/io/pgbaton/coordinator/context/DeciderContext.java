@@ -69,7 +69,7 @@ public record DeciderContext(
     }
 
     /** Returns this context with another dialer. */
-    public DeciderContext dialling(NodeDialer other) {
+    public DeciderContext withDialer(NodeDialer other) {
         return new DeciderContext(
                 cluster,
                 store,
@@ -94,7 +94,9 @@ public record DeciderContext(
             ClusterSpec spec, StepGuard guard, NodeDialer warm, AlertBoard alerts) {
         EventSink routed = new AlertRouter(alerts, events, clock);
         NodeRestart restart =
-                pods == null || spec.restart() != null ? NodeRestart.by(spec.restart()) : pods;
+                pods == null || spec.restart() != null
+                        ? NodeRestart.usingCommand(spec.restart())
+                        : pods;
         return new RecoveryContext(spec, warm, guard, timing, routed, clock, restart, this::route);
     }
 

@@ -16,7 +16,7 @@ public interface Engine extends AutoCloseable {
     ClusterSpec spec();
 
     /** Publishes the sealed topology, which may have been published before. */
-    void tell(Topology topology);
+    void publishTopology(Topology topology);
 
     /** Adopts a newly declared cluster, which has no topology yet. */
     void adopt();
@@ -27,19 +27,19 @@ public interface Engine extends AutoCloseable {
      * @param open the journal of the failover or switchover in progress, begun by this decider or a
      *     previous one; null if there is none
      */
-    void round(Topology topology, @Nullable Journal open);
+    void runRound(Topology topology, @Nullable Journal open);
 
     /**
      * Returns the logins for which a session to each node is kept open, ready for the next
      * recovery.
      */
-    List<Login> kept();
+    List<Login> warmLogins();
 
     /**
      * Returns whether the last round found the cluster healthy, so that the next round may wait for
      * new observations.
      */
-    boolean calm();
+    boolean wasHealthy();
 
     @Override
     void close();

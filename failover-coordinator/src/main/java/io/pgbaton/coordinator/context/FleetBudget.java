@@ -71,7 +71,8 @@ public final class FleetBudget {
      */
     public Optional<String> exceeded(String cluster, Instant now) {
         int most = limits.of(clusters.getAsInt());
-        SortedSet<String> others = value(ledger.get()).others(cluster, now, limits.window());
+        SortedSet<String> others =
+                value(ledger.get()).otherRecentClusters(cluster, now, limits.window());
         return others.size() < most
                 ? Optional.empty()
                 : Optional.of(
@@ -87,9 +88,9 @@ public final class FleetBudget {
      * Returns the etcd change that counts a failover of this cluster. The change commits only if no
      * other failover was counted in the meantime.
      */
-    public Change<FleetLedger> count(String cluster, Instant now) {
+    public Change<FleetLedger> countingChange(String cluster, Instant now) {
         Optional<Versioned<FleetLedger>> before = ledger.get();
-        FleetLedger next = value(before).with(cluster, now, limits.window());
+        FleetLedger next = value(before).withFailover(cluster, now, limits.window());
         return before.map(known -> Change.replace(Key.fleet(), known, next))
                 .orElseGet(() -> Change.create(Key.fleet(), next));
     }

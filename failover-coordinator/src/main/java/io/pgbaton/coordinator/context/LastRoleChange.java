@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastRoleChange {
 
-    private final Since since;
+    private final Timers since;
     private @Nullable Move move;
 
     private record Move(String from, String to) {}
@@ -24,30 +24,30 @@ public final class LastRoleChange {
      * @param nanos a monotonic clock
      */
     public LastRoleChange(LongSupplier nanos) {
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
      * Records that an epoch was sealed with {@code to} as its primary, which may be the same node
      * as before.
      */
-    public void sealed(String from, String to) {
+    public void recordSeal(String from, String to) {
         // Reset the timer: the same change can occur twice in a row, as when a primary is
         // re-adopted.
-        since.lasts(this, null);
+        since.track(this, null);
         move = new Move(from, to);
-        since.lasts(this, move);
+        since.track(this, move);
     }
 
     /**
      * Returns the evidence without the observations that the last role change has made obsolete.
      */
-    public Evidence since(Evidence evidence) {
+    public Evidence withoutObsolete(Evidence evidence) {
         Move last = move;
         if (last == null) {
             return evidence;
         }
-        Duration ago = since.known(this, last);
+        Duration ago = since.timeInState(this, last);
         Evidence served = evidence.servedSince(last.to(), ago);
         return recent() ? served.since(last.from(), ago) : served;
     }
@@ -60,6 +60,6 @@ public final class LastRoleChange {
         Move last = move;
         return last != null
                 && !last.from().equals(last.to())
-                && since.known(this, last).compareTo(Sighting.FRESH) <= 0;
+                && since.timeInState(this, last).compareTo(AgedObservation.FRESH) <= 0;
     }
 }

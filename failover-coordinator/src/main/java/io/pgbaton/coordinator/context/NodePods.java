@@ -20,7 +20,7 @@ public interface NodePods extends NodeRestart {
     Optional<Labels> labels(String node) throws IOException;
 
     /** Replaces the labels of a node's pod. */
-    void label(String node, Labels labels) throws IOException;
+    void setLabels(String node, Labels labels) throws IOException;
 
     /** Returns the Kubernetes node that a node's pod runs on, or empty if there is none. */
     Optional<String> host(String node) throws IOException;

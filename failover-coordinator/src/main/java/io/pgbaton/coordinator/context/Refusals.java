@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,14 +32,14 @@ public final class Refusals {
     static final Duration LASTING = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private @Nullable Veto toldVeto;
     private Epoch toldEpoch = Epoch.NONE;
     private Set<String> toldNodes = Set.of();
     private Instant since = Instant.EPOCH;
     private boolean called;
 
-    public Refusals(RecoveryContext context, JournalBook book) {
+    public Refusals(RecoveryContext context, JournalStore book) {
         this.context = context;
         this.book = book;
     }
@@ -50,13 +50,13 @@ public final class Refusals {
      * @param epoch the epoch of the open recovery, or of the topology if none is open; {@code node
      *     prepare} relies on this value
      */
-    public void tell(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
+    public void report(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
         Instant now = context.clock().instant();
         if (veto != toldVeto) {
             since = now;
             called = false;
         }
-        lasting(veto, reason, now);
+        alertIfPersistent(veto, reason, now);
         if (veto == toldVeto && epoch.equals(toldEpoch) && nodes.keySet().equals(toldNodes)) {
             return;
         }
@@ -66,14 +66,14 @@ public final class Refusals {
         LOG.warnf("operation refused veto=%s reason=%s nodes=%s", veto.label(), reason, nodes);
         alert(veto, reason);
         book.notices().refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), now));
-        context.tellRefused(epoch, veto, reason, new TreeMap<>(nodes), now);
+        context.publishRefusal(epoch, veto, reason, new TreeMap<>(nodes), now);
     }
 
     /**
      * Makes the next refusal be reported even if it is unchanged, because an operator has made a
      * new request and waits for the result.
      */
-    public void anew() {
+    public void forceNextReport() {
         toldNodes = Set.of();
         toldEpoch = Epoch.NONE;
     }
@@ -90,21 +90,21 @@ public final class Refusals {
      * Raises the alert for a refusal that persists. The alert is raised only once, because the
      * reason may contain figures that change at every check.
      */
-    private void lasting(Veto veto, String reason, Instant now) {
+    private void alertIfPersistent(Veto veto, String reason, Instant now) {
         if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(LASTING))) {
             called = true;
-            Alert.ofCluster(context, veto.label()).open(Severity.CRITICAL, reason);
+            Alert.ofCluster(context, veto.label()).raise(Severity.CRITICAL, reason);
         }
     }
 
     /** Raises an alert, once, if the failover waits only for an operator's command. */
     private void alert(Veto veto, String reason) {
         resolve(veto);
-        if (veto.command().isEmpty() || open().filter(veto::equals).isPresent()) {
+        if (veto.command().isEmpty() || storedAlertingVeto().filter(veto::equals).isPresent()) {
             return;
         }
         Alert.ofCluster(context, veto.label())
-                .open(
+                .raise(
                         Severity.CRITICAL,
                         reason + "; to start the failover, run " + veto.command().get());
     }
@@ -123,7 +123,7 @@ public final class Refusals {
 
     private void end(String label) {
         Alert alert = Alert.ofCluster(context, label);
-        if (open().isPresent()) {
+        if (storedAlertingVeto().isPresent()) {
             alert.resolve();
         } else {
             alert.clear();
@@ -131,7 +131,7 @@ public final class Refusals {
     }
 
     /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */
-    private Optional<Veto> open() {
+    private Optional<Veto> storedAlertingVeto() {
         return book.notices()
                 .refusal()
                 .flatMap(

@@ -1,20 +1,20 @@
 package io.pgbaton.coordinator.context;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Advice;
+import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.DryCheck;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Exposure;
 import io.pgbaton.coordinator.domain.Judge;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.domain.finding.Forecast;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Instant;
 import java.util.List;
@@ -31,14 +31,18 @@ import java.util.stream.Collectors;
 public final class Vetoes {
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final FleetBudget fleet;
-    private final Exposure exposure;
+    private final AsyncDataLossEstimate exposure;
 
     /**
      * @param exposure the last known WAL position of the primary
      */
-    public Vetoes(RecoveryContext context, JournalBook book, FleetBudget fleet, Exposure exposure) {
+    public Vetoes(
+            RecoveryContext context,
+            JournalStore book,
+            FleetBudget fleet,
+            AsyncDataLossEstimate exposure) {
         this.exposure = exposure;
         this.context = context;
         this.book = book;
@@ -59,7 +63,7 @@ public final class Vetoes {
          * Converts this veto to a forecast that no standby would be promoted. Omits figures, which
          * change at every check.
          */
-        private Forecast.Succession nobody() {
+        private Forecast.Succession toNoSuccessor() {
             boolean meant =
                     switch (veto) {
                         case NOT_AUTOMATIC, ON_HOLD, FLEET_BUDGET -> true;
@@ -80,8 +84,9 @@ public final class Vetoes {
      * Returns the first veto that applies, or empty if a failover may start. Puts the cluster on
      * hold if the fleet budget is exceeded.
      */
-    public Optional<Objection> standing(Topology topology, Judgement judgement, Evidence evidence) {
-        Optional<Objection> found = found(topology, judgement, evidence);
+    public Optional<Objection> firstVetoOrHold(
+            Topology topology, Judgement judgement, Evidence evidence) {
+        Optional<Objection> found = firstVeto(topology, judgement, evidence);
         if (found.isPresent()) {
             return found;
         }
@@ -95,16 +100,17 @@ public final class Vetoes {
      * effects. Returns false if the primary may acknowledge commits alone (n = 0), because nothing
      * would then show that it is cut off.
      */
-    public boolean noneWouldStand(Topology topology, Judgement judgement, Evidence evidence) {
-        return Quorum.rules(topology, book.epochs()).stream().allMatch(DurabilityRule::synchronous)
-                && found(topology, judgement, evidence).isEmpty()
+    public boolean wouldAllowFailover(Topology topology, Judgement judgement, Evidence evidence) {
+        return Quorum.rules(topology, book.epochs()).stream().allMatch(QuorumRule::synchronous)
+                && firstVeto(topology, judgement, evidence).isEmpty()
                 && fleet.exceeded(context.spec().name(), now()).isEmpty();
     }
 
     /**
      * Returns the first veto that applies, without checking the fleet budget. Has no side effects.
      */
-    private Optional<Objection> found(Topology topology, Judgement judgement, Evidence evidence) {
+    private Optional<Objection> firstVeto(
+            Topology topology, Judgement judgement, Evidence evidence) {
         if (context.spec().failover().mode() != ClusterSpec.Mode.AUTOMATIC) {
             return Optional.of(advised(topology, evidence));
         }
@@ -117,9 +123,9 @@ public final class Vetoes {
                             "set by " + hold.get().author() + ", " + hold.get().reason()));
         }
         String primary = topology.primary();
-        List<DurabilityRule> rules = Quorum.rules(topology, book.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
         Optional<CandidateChoice.Outcome.Refused> dry =
-                DryCheck.automatic(context.spec(), rules, evidence, primary, primary)
+                DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
                         .or(
                                 () ->
                                         exposure.veto(
@@ -142,9 +148,9 @@ public final class Vetoes {
      */
     public Forecast.Succession succession(Topology topology, Evidence evidence) {
         Judgement judgement = Judge.judge(context.spec(), topology, evidence);
-        Optional<Objection> objection = found(topology, judgement, evidence);
+        Optional<Objection> objection = firstVeto(topology, judgement, evidence);
         if (objection.isPresent()) {
-            return objection.get().nobody();
+            return objection.get().toNoSuccessor();
         }
         if (!judgement.verdict().convicts()) {
             return new Forecast.Succession.Nobody(
@@ -162,7 +168,7 @@ public final class Vetoes {
      * Releases a hold that the fleet budget has set. Call this method when the primary is seen
      * healthy.
      */
-    public void healthy() {
+    public void releaseFleetHold() {
         if (book.requests().hold().filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET).isPresent()) {
             book.requests().hold(null);
         }

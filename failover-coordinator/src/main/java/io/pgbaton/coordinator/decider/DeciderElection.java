@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.LeaderElection;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.coordinator.context.DeciderContext;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class DeciderElection implements AutoCloseable {
                         decider.timing().ttl(),
                         new LeaderElection.Listener() {
                             @Override
-                            public void onElected(Fence fence, Lease lease) {
+                            public void onElected(LeaderGuard fence, Lease lease) {
                                 begin(new Term(decider, fence, lease));
                             }
 
@@ -52,7 +52,7 @@ public final class DeciderElection implements AutoCloseable {
     }
 
     /** Returns whether this coordinator is the decider, as far as it knows. */
-    public synchronized boolean deciding() {
+    public synchronized boolean isDecider() {
         return term != null;
     }
 

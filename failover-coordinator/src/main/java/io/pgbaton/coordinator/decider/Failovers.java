@@ -5,11 +5,11 @@ import io.pgbaton.coordinator.alerts.UnconfirmedDeath;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.context.Vetoes;
+import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Exposure;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.finding.Forecast;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.Recovery;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -23,10 +23,10 @@ import java.util.function.LongSupplier;
 final class Failovers {
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final FleetBudget fleet;
     private final Refusals refusals;
-    private final Exposure exposure = new Exposure();
+    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
     private final StuckPrimary stuck;
     private final UnconfirmedDeath unconfirmed;
     private final Vetoes vetoes;
@@ -36,7 +36,7 @@ final class Failovers {
      */
     Failovers(
             RecoveryContext context,
-            JournalBook book,
+            JournalStore book,
             FleetBudget fleet,
             Refusals refusals,
             LongSupplier nanos) {
@@ -50,20 +50,20 @@ final class Failovers {
     }
 
     /** Records the primary's latest observed WAL position. */
-    void saw(Topology topology, Evidence evidence) {
-        exposure.saw(topology, evidence);
+    void recordPrimaryPosition(Topology topology, Evidence evidence) {
+        exposure.recordPrimaryPosition(topology, evidence);
     }
 
     /**
      * Returns whether the primary is convicted. If the voters' connections are in doubt, the voters
      * are first made to reconnect.
      */
-    boolean convicted(Topology topology, Judgement judgement, Evidence evidence) {
+    boolean tryConvict(Topology topology, Judgement judgement, Evidence evidence) {
         return judgement.verdict().convicts()
-                || stuck.convicts(
+                || stuck.redialOrConvict(
                         topology,
                         judgement,
-                        () -> vetoes.noneWouldStand(topology, judgement, evidence));
+                        () -> vetoes.wouldAllowFailover(topology, judgement, evidence));
     }
 
     /**
@@ -75,8 +75,8 @@ final class Failovers {
     }
 
     /** Reports why a primary that appears dead is not convicted. */
-    void spared(Topology topology, Judgement judgement, Evidence evidence) {
-        unconfirmed.tell(topology, judgement, evidence);
+    void reportUnconfirmedFailure(Topology topology, Judgement judgement, Evidence evidence) {
+        unconfirmed.reportIfPersistent(topology, judgement, evidence);
     }
 
     /**
@@ -86,10 +86,11 @@ final class Failovers {
      */
     Optional<Outcome> begin(Topology topology, Judgement judgement, Evidence evidence) {
         String label = judgement.verdict().label();
-        Optional<Vetoes.Objection> objection = vetoes.standing(topology, judgement, evidence);
+        Optional<Vetoes.Objection> objection =
+                vetoes.firstVetoOrHold(topology, judgement, evidence);
         if (objection.isPresent()) {
             Vetoes.Objection refused = objection.get();
-            refusals.tell(
+            refusals.report(
                     topology.epoch(),
                     refused.veto(),
                     label + " (" + judgement.reason() + "), but " + refused.text(),
@@ -101,7 +102,8 @@ final class Failovers {
                         .begin(
                                 topology.primary(),
                                 label + ": " + judgement.reason(),
-                                fleet.count(context.spec().name(), context.clock().instant())));
+                                fleet.countingChange(
+                                        context.spec().name(), context.clock().instant())));
     }
 
     /** Returns the nodes that could replace the primary if the vantages reported this evidence. */
@@ -110,7 +112,7 @@ final class Failovers {
     }
 
     /** Releases a hold that the fleet budget has set, because the primary is serving clients. */
-    void healthy() {
-        vetoes.healthy();
+    void releaseFleetHold() {
+        vetoes.releaseFleetHold();
     }
 }

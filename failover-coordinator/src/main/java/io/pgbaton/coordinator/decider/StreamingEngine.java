@@ -6,8 +6,8 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.connect.node.Login;
-import io.pgbaton.coordinator.alerts.StoreBehind;
-import io.pgbaton.coordinator.alerts.VerdictNews;
+import io.pgbaton.coordinator.alerts.OutdatedEtcdHandler;
+import io.pgbaton.coordinator.alerts.RoundReporter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -16,9 +16,8 @@ import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.NextStep;
 import io.pgbaton.coordinator.domain.StreamingStandbys;
 import io.pgbaton.coordinator.domain.Verdict;
-import io.pgbaton.coordinator.journal.JournalBook;
-import io.pgbaton.coordinator.orders.Orders;
-import io.pgbaton.coordinator.orders.Restorations;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.maintenance.ClusterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.readiness.SealDiagnosis;
 import io.pgbaton.coordinator.recovery.Adoption;
@@ -28,10 +27,11 @@ import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.Recovery;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Switchover;
-import io.pgbaton.coordinator.site.HomeEngine;
+import io.pgbaton.coordinator.requests.InPlaceRestores;
+import io.pgbaton.coordinator.requests.OperatorRequests;
+import io.pgbaton.coordinator.site.ActiveSiteEngine;
 import io.pgbaton.coordinator.upgrade.MajorUpgrades;
-import io.pgbaton.coordinator.upkeep.Upkeep;
-import io.pgbaton.operations.alerts.TellingPace;
+import io.pgbaton.operations.alerts.AlertClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,46 +43,46 @@ import org.jspecify.annotations.Nullable;
  * The engine for plain streaming replication, where pgbaton itself promotes standbys. Each round
  * collects the evidence, asks {@link NextStep} what to do, and does it.
  */
-final class StreamingEngine implements HomeEngine {
+final class StreamingEngine implements ActiveSiteEngine {
 
     private static final Logger LOG = Logger.getLogger(StreamingEngine.class);
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PoolPauses pauses;
-    private final VerdictNews news;
-    private final Restorations restorations;
-    private final StoreBehind behind;
+    private final RoundReporter news;
+    private final InPlaceRestores restorations;
+    private final OutdatedEtcdHandler behind;
     private final MajorUpgrades upgrades;
-    private final Orders orders;
+    private final OperatorRequests orders;
     private final Failovers failovers;
-    private final Upkeep upkeep;
+    private final ClusterMaintenance upkeep;
     private final ReadinessWatch readiness;
     private final SealDiagnosis diagnosis;
     private final OutcomeHandler outcomes;
     private boolean calm;
 
     StreamingEngine(
-            DeciderContext decider, RecoveryContext context, JournalBook book, Lease lease) {
+            DeciderContext decider, RecoveryContext context, JournalStore book, Lease lease) {
         LongSupplier nanos = System::nanoTime;
         Refusals refusals = new Refusals(context, book);
-        RecoveryContext checking = context.dialling(decider.dialer());
-        this.readiness =
-                new ReadinessWatch(checking, TellingPace.of(nanos), decider.pools()::fresh);
+        RecoveryContext checking = context.withDialer(decider.dialer());
+        this.readiness = new ReadinessWatch(checking, AlertClock.of(nanos), decider.pools()::fresh);
         this.diagnosis = new SealDiagnosis(checking, nanos);
         this.decider = decider;
         this.context = context;
         this.book = book;
         this.pauses =
                 new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
-        this.news = new VerdictNews(decider, context, book, lease, nanos);
-        this.restorations = new Restorations(context, book, nanos);
+        this.news = new RoundReporter(decider, context, book, lease, nanos);
+        this.restorations = new InPlaceRestores(context, book, nanos);
         this.upgrades = new MajorUpgrades(decider, context, book, pauses, nanos);
-        this.behind = new StoreBehind(context, book, refusals, nanos);
-        this.orders = new Orders(decider, context, book, pauses, readiness, refusals, nanos);
+        this.behind = new OutdatedEtcdHandler(context, book, refusals, nanos);
+        this.orders =
+                new OperatorRequests(decider, context, book, pauses, readiness, refusals, nanos);
         this.failovers = new Failovers(context, book, decider.fleet(), refusals, nanos);
-        this.upkeep = new Upkeep(decider, context, book, readiness);
+        this.upkeep = new ClusterMaintenance(decider, context, book, readiness);
         this.outcomes = new OutcomeHandler(book, news, refusals, nanos);
     }
 
@@ -92,24 +92,25 @@ final class StreamingEngine implements HomeEngine {
     }
 
     @Override
-    public void tell(Topology topology) {
-        context.tellTopology(topology);
+    public void publishTopology(Topology topology) {
+        context.publishTopology(topology);
     }
 
     @Override
-    public List<Login> kept() {
-        return NodeAccess.reusable(spec());
+    public List<Login> warmLogins() {
+        return NodeAccess.reusableLogins(spec());
     }
 
     @Override
-    public boolean calm() {
+    public boolean wasHealthy() {
         return calm;
     }
 
     @Override
     public void adopt() {
-        if (!isRestored("") && !isBehind("", decider.evidence().now())) {
-            outcomes.ended("", new Adoption(context, book).adopt(), Epoch.FIRST);
+        if (!advanceRestoreIfRunning("")
+                && !handleOutdatedEtcd("", decider.evidence().snapshot())) {
+            outcomes.handle("", new Adoption(context, book).adopt(), Epoch.FIRST);
         }
     }
 
@@ -135,10 +136,10 @@ final class StreamingEngine implements HomeEngine {
     }
 
     @Override
-    public void round(Topology topology, @Nullable Journal open) {
+    public void runRound(Topology topology, @Nullable Journal open) {
         calm = false;
-        Evidence seen = decider.evidence().now();
-        Evidence evidence = open == null ? outcomes.since(seen) : seen;
+        Evidence seen = decider.evidence().snapshot();
+        Evidence evidence = open == null ? outcomes.withoutObsolete(seen) : seen;
         Round round =
                 new Round(
                         topology,
@@ -146,13 +147,14 @@ final class StreamingEngine implements HomeEngine {
                         evidence,
                         Judge.judge(spec(), topology, evidence),
                         StreamingStandbys.of(spec(), topology, evidence));
-        if (isRestored(round.from()) || isBehind(round.from(), evidence)) {
+        if (advanceRestoreIfRunning(round.from()) || handleOutdatedEtcd(round.from(), evidence)) {
             return;
         }
         if (open == null) {
             tell(round);
         }
-        Optional<Outcome> ordered = orders.failover(topology, round.judgement(), evidence, open);
+        Optional<Outcome> ordered =
+                orders.handleFailover(topology, round.judgement(), evidence, open);
         if (ordered.isPresent()) {
             ended(round, ordered.get());
             return;
@@ -164,35 +166,35 @@ final class StreamingEngine implements HomeEngine {
                                 topology,
                                 book.epochs(),
                                 open,
-                                outcomes.inVain(open),
+                                outcomes.timeWithoutProgress(open),
                                 evidence,
                                 open == null
-                                        && failovers.convicted(
+                                        && failovers.tryConvict(
                                                 topology, round.judgement(), evidence)));
         switch (next) {
             case NextStep.Abandon(Journal given, String why) -> abandon(round, given, why);
             case NextStep.Resume(Journal begun) -> resume(round, begun);
-            case NextStep.Replace r -> replace(round);
+            case NextStep.FailOver r -> replace(round);
             case NextStep.Keep k -> keep(round);
         }
     }
 
     private void tell(Round round) {
-        failovers.saw(round.topology(), round.evidence());
-        news.judged(round.topology(), round.judgement());
-        news.found(
+        failovers.recordPrimaryPosition(round.topology(), round.evidence());
+        news.publishVerdict(round.topology(), round.judgement());
+        news.alertOnFindings(
                 round.topology(),
                 round.judgement(),
                 round.evidence(),
                 round.following(),
-                upkeep.accountedFor(round.topology(), round.evidence()));
+                upkeep.exemptFromAlert(round.topology(), round.evidence()));
     }
 
     private void abandon(Round round, Journal open, String why) {
         LOG.warnf("abandoned epoch=%s cause=%s", open.epoch(), why);
-        outcomes.over();
+        outcomes.stopRecoveryTimer();
         Outcome outcome = new Recovery(context, book).abandon(open, why);
-        outcomes.ended(round.from(), outcome, open.epoch().next());
+        outcomes.handle(round.from(), outcome, open.epoch().next());
     }
 
     private void resume(Round round, Journal open) {
@@ -200,8 +202,8 @@ final class StreamingEngine implements HomeEngine {
                 open.kind() == Journal.Kind.SWITCHOVER
                         ? new Switchover(context, book, pauses).resume(open)
                         : new Recovery(context, book).resume(open);
-        ended(round, diagnosis.explained(open, outcome));
-        book.open().ifPresent(still -> upkeep.unsealed(still, round.topology()));
+        ended(round, diagnosis.withDiagnosis(open, outcome));
+        book.openJournal().ifPresent(still -> upkeep.restartNodesForSeal(still, round.topology()));
     }
 
     private void replace(Round round) {
@@ -210,7 +212,7 @@ final class StreamingEngine implements HomeEngine {
         if (begun.isPresent()) {
             ended(round, begun.get());
         } else if (round.judgement().verdict() instanceof Verdict.Stuck) {
-            upkeep.around(round.topology(), round.evidence());
+            upkeep.repairStandbysAndRule(round.topology(), round.evidence());
         }
     }
 
@@ -218,45 +220,49 @@ final class StreamingEngine implements HomeEngine {
         Topology topology = round.topology();
         Evidence evidence = round.evidence();
         Judgement judgement = round.judgement();
-        failovers.spared(topology, judgement, evidence);
-        Optional<Outcome> moved = orders.others(topology, judgement, evidence);
+        failovers.reportUnconfirmedFailure(topology, judgement, evidence);
+        Optional<Outcome> moved =
+                orders.handleRestartsAndSwitchovers(topology, judgement, evidence);
         if (moved.isPresent()) {
             ended(round, moved.get());
             return;
         }
-        if (judgement.verdict().serves()) {
-            Optional<Outcome> exchanged = upgrades.serve(topology);
+        if (judgement.verdict().servesClients()) {
+            Optional<Outcome> exchanged = upgrades.advance(topology);
             if (exchanged.isPresent()) {
                 ended(round, exchanged.get());
                 return;
             }
-            if (!orders.heldBack()) {
-                outcomes.nothingRefused();
+            if (!orders.wasPolicySwitchoverBlocked()) {
+                outcomes.clearRefusal();
             }
-            failovers.healthy();
-            upkeep.serving(topology, evidence, outcomes.recent());
+            failovers.releaseFleetHold();
+            upkeep.maintainWhileServing(topology, evidence, outcomes.primaryChangedRecently());
         } else if (failovers.vetoed()) {
-            upkeep.around(topology, evidence);
+            upkeep.repairStandbysAndRule(topology, evidence);
         }
-        upkeep.strays(topology, evidence);
+        upkeep.fenceStrayPrimaries(topology, evidence);
         calm = judgement.verdict() instanceof Verdict.Healthy;
         if (calm) {
-            news.foreseen(
+            news.updateOutlook(
                     topology,
                     evidence,
                     round.following(),
-                    then -> readiness.qualified(failovers.succession(topology, then)));
+                    then -> readiness.adjustForecast(failovers.succession(topology, then)));
         }
     }
 
     /** Returns whether an in-place restore is in progress, and advances it if so. */
-    private boolean isRestored(String primary) {
-        if (!restorations.stands()) {
+    private boolean advanceRestoreIfRunning(String primary) {
+        if (!restorations.isInProgress()) {
             return false;
         }
         restorations
-                .serve()
-                .ifPresent(outcome -> outcomes.ended(primary, outcome, book.newest().epoch()));
+                .advance()
+                .ifPresent(
+                        outcome ->
+                                outcomes.handle(
+                                        primary, outcome, book.highestPossiblePromise().epoch()));
         return true;
     }
 
@@ -264,18 +270,21 @@ final class StreamingEngine implements HomeEngine {
      * Returns whether etcd's data is outdated. If so, refuses pending requests, and continues from
      * the nodes' records if an operator has consented.
      */
-    private boolean isBehind(String primary, Evidence evidence) {
-        if (!behind.stands(evidence)) {
+    private boolean handleOutdatedEtcd(String primary, Evidence evidence) {
+        if (!behind.isOutdated(evidence)) {
             return false;
         }
         book.topology().ifPresent(topology -> orders.refuse(topology, behind.reason()));
-        behind.serve(evidence)
-                .ifPresent(outcome -> outcomes.ended(primary, outcome, book.newest().epoch()));
+        behind.refuseOrRecover(evidence)
+                .ifPresent(
+                        outcome ->
+                                outcomes.handle(
+                                        primary, outcome, book.highestPossiblePromise().epoch()));
         return true;
     }
 
     private void ended(Round round, Outcome outcome) {
-        outcomes.ended(round.from(), outcome, round.epoch());
+        outcomes.handle(round.from(), outcome, round.epoch());
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Redialing;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Redial;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class StuckPrimary {
     private static final Logger LOG = Logger.getLogger(StuckPrimary.class);
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final Refusals refusals;
     private final LongSupplier nanos;
     private volatile Redialing redialing = new Redialing.Idle();
@@ -41,7 +41,8 @@ final class StuckPrimary {
     /**
      * @param nanos a monotonic clock
      */
-    StuckPrimary(RecoveryContext context, JournalBook book, Refusals refusals, LongSupplier nanos) {
+    StuckPrimary(
+            RecoveryContext context, JournalStore book, Refusals refusals, LongSupplier nanos) {
         this.context = context;
         this.book = book;
         this.refusals = refusals;
@@ -56,13 +57,13 @@ final class StuckPrimary {
      *     clients are disconnected only in that case, because they cannot reconnect while new
      *     logins fail
      */
-    boolean convicts(Topology topology, Judgement judgement, BooleanSupplier replaceable) {
+    boolean redialOrConvict(Topology topology, Judgement judgement, BooleanSupplier replaceable) {
         Duration silence = context.spec().failover().silence();
         long now = nanos.getAsLong();
         Redialing known = redialing;
         vetoed = false;
-        if (known.inVain(judgement.verdict(), silence, now)) {
-            List<DurabilityRule> rules = Quorum.rules(topology, book.epochs());
+        if (known.stillStuck(judgement.verdict(), silence, now)) {
+            List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
             if (known.convicts(judgement.verdict(), rules, silence, now)) {
                 return true;
             }
@@ -70,7 +71,7 @@ final class StuckPrimary {
             refuse(topology, judgement, known);
         }
         if (known.due(judgement, silence, now)
-                && (!judgement.verdict().serves() || replaceable.getAsBoolean())) {
+                && (!judgement.verdict().servesClients() || replaceable.getAsBoolean())) {
             redial(topology);
         }
         return false;
@@ -87,7 +88,7 @@ final class StuckPrimary {
     private void refuse(Topology topology, Judgement judgement, Redialing known) {
         Map<String, String> against =
                 known instanceof Redialing.Done done ? done.against() : Map.of();
-        refusals.tell(
+        refusals.report(
                 topology.epoch(),
                 Veto.TOO_FEW_REACHABLE,
                 judgement.verdict().label()
@@ -109,7 +110,7 @@ final class StuckPrimary {
                             .name("redial-" + voter)
                             .start(
                                     () -> {
-                                        String objection = redial.of(voter);
+                                        String objection = redial.reconnect(voter);
                                         if (objection == null) {
                                             took.add(voter);
                                         } else {

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.StepGuard;
@@ -14,12 +14,12 @@ import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.identity.RouteWatch;
-import io.pgbaton.coordinator.journal.JournalBook;
-import io.pgbaton.coordinator.kubernetes.PodDoors;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.kubernetes.PodLabeler;
 import io.pgbaton.coordinator.patroni.PatroniEngine;
 import io.pgbaton.coordinator.recovery.LeaseGuard;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import io.pgbaton.coordinator.site.HomeEngine;
+import io.pgbaton.coordinator.site.ActiveSiteEngine;
 import io.pgbaton.coordinator.site.SiteEngine;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
@@ -50,7 +50,7 @@ final class Term implements Runnable {
     private final DeciderContext decider;
     private final Lease lease;
     private final StepGuard guard;
-    private final JournalBook book;
+    private final JournalStore book;
     private final WarmDialer warm;
     private final AlertBoard alerts;
     private final IdentityWatch identities;
@@ -65,16 +65,16 @@ final class Term implements Runnable {
     private final long sightedBy = System.nanoTime() + FIRST_SIGHT.toNanos();
     private boolean calm;
 
-    Term(DeciderContext given, Fence fence, Lease lease) {
+    Term(DeciderContext given, LeaderGuard fence, Lease lease) {
         this.identities = new IdentityWatch(given, fence, System::nanoTime);
-        this.decider = given.dialling(identities.dialer());
+        this.decider = given.withDialer(identities.dialer());
         this.lease = lease;
         this.guard = new LeaseGuard(lease, decider.timing().margin());
         this.warm = new WarmDialer(decider.dialer());
         this.alerts =
                 new AlertBoard(
                         decider.store(), decider.cluster(), fence, decider.events()::publish);
-        this.book = new JournalBook(decider.store(), decider.cluster(), fence, guard);
+        this.book = new JournalStore(decider.store(), decider.cluster(), fence, guard);
         this.routes = identities.routes(book.token(), System::nanoTime);
     }
 
@@ -87,7 +87,7 @@ final class Term implements Runnable {
     public void run() {
         LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), book.token());
         NodePods pods = decider.pods();
-        PodDoors doors = pods == null ? null : new PodDoors(decider, pods, alerts);
+        PodLabeler doors = pods == null ? null : new PodLabeler(decider, pods, alerts);
         try {
             serve();
         } finally {
@@ -153,19 +153,19 @@ final class Term implements Runnable {
         if (view.isEmpty() || view.get().spec() == null) {
             return;
         }
-        if (peopleChanged(view.get())) {
+        if (requestsChanged(view.get())) {
             book.load();
             bookRevision = view.get().revision();
         }
         Engine now = engine(view.get().spec());
         keepWarm(now);
         RecoveryContext context = decider.recovery(now.spec(), guard, warm, alerts);
-        identities.round(view.get(), context);
-        routes.round(view.get(), context);
+        identities.startDueChecks(view.get(), context);
+        routes.startDueTests(view.get(), context);
         Optional<Topology> topology = book.topology();
         if (!introduced) {
             // The previous decider may have died after sealing an epoch and before publishing it.
-            topology.ifPresent(now::tell);
+            topology.ifPresent(now::publishTopology);
             introduced = true;
         }
         if (topology.isEmpty()) {
@@ -174,16 +174,16 @@ final class Term implements Runnable {
             }
             return;
         }
-        Journal open = book.open().orElse(null);
+        Journal open = book.openJournal().orElse(null);
         if (open == null ? sighted(view.get().spec()) : due()) {
-            now.round(topology.get(), open);
-            calm = now.calm();
+            now.runRound(topology.get(), open);
+            calm = now.wasHealthy();
         }
     }
 
     private boolean sighted(ClusterSpec spec) {
         return System.nanoTime() - sightedBy >= 0
-                || spec.failover().vantages().stream().noneMatch(decider.evidence()::wantsAnswer);
+                || spec.failover().vantages().stream().noneMatch(decider.evidence()::needsPoll);
     }
 
     private void keepWarm(Engine now) {
@@ -192,7 +192,7 @@ final class Term implements Runnable {
         }
         warmAt = System.nanoTime() + KEEP_WARM.toNanos();
         for (ClusterSpec.Node node : now.spec().nodes()) {
-            now.kept().forEach(login -> warm.warm(node.address(), login));
+            now.warmLogins().forEach(login -> warm.warm(node.address(), login));
         }
     }
 
@@ -201,8 +201,8 @@ final class Term implements Runnable {
      * book must then be reloaded, so that its transactions expect the current revisions. The view's
      * revision decreases when etcd has lost data.
      */
-    private boolean peopleChanged(ClusterView view) {
-        return view.revision() != bookRevision && !book.requests().knows(view);
+    private boolean requestsChanged(ClusterView view) {
+        return view.revision() != bookRevision && !book.requests().isUpToDateWith(view);
     }
 
     private Engine engine(ClusterSpec spec) {
@@ -211,7 +211,7 @@ final class Term implements Runnable {
             if (current != null) {
                 current.close();
             }
-            book.under(spec);
+            book.restrictEpochsToSite(spec);
             RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
             current =
                     switch (spec.engine()) {
@@ -224,11 +224,11 @@ final class Term implements Runnable {
     }
 
     private Engine streaming(RecoveryContext context) {
-        Supplier<HomeEngine> home = () -> new StreamingEngine(decider, context, book, lease);
+        Supplier<ActiveSiteEngine> home = () -> new StreamingEngine(decider, context, book, lease);
         if (context.spec().sites() != null) {
             return new SiteEngine(decider, context, book, home);
         }
-        SiteEngine.absent(context, book);
+        SiteEngine.clearSiteAlerts(context, book);
         return home.get();
     }
 

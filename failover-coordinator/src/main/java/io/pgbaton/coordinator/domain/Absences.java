@@ -27,7 +27,8 @@ public final class Absences {
      * @param streaming the nodes that are streaming now
      * @param nanos the monotonic clock
      */
-    public void saw(Epoch epoch, Collection<String> voters, Set<String> streaming, long nanos) {
+    public void recordCheck(
+            Epoch epoch, Collection<String> voters, Set<String> streaming, long nanos) {
         if (!epoch.equals(this.epoch)) {
             this.epoch = epoch;
             since.clear();
@@ -42,7 +43,7 @@ public final class Absences {
     }
 
     /** Returns the voters that have not been streaming for longer than the given time. */
-    public SortedSet<String> longerThan(Duration bound, long nanos) {
+    public SortedSet<String> absentLongerThan(Duration bound, long nanos) {
         SortedSet<String> gone = new TreeSet<>();
         since.forEach(
                 (voter, began) -> {

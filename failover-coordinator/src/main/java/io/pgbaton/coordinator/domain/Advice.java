@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
@@ -26,13 +26,10 @@ public record Advice(String text, Map<String, String> nodes) {
 
     /** Returns what an automatic failover would do now, given the evidence. */
     public static Advice of(
-            ClusterSpec spec,
-            Topology topology,
-            Collection<DurabilityRule> rules,
-            Evidence evidence) {
+            ClusterSpec spec, Topology topology, Collection<QuorumRule> rules, Evidence evidence) {
         String primary = topology.primary();
         Optional<CandidateChoice.Outcome.Refused> veto =
-                DryCheck.automatic(spec, rules, evidence, primary, primary);
+                DryCheck.checkAutomatic(spec, rules, evidence, primary, primary);
         if (veto.isPresent()) {
             return new Advice(
                     "a failover would be refused as "
@@ -42,7 +39,7 @@ public record Advice(String text, Map<String, String> nodes) {
                     veto.get().nodes());
         }
         SortedMap<String, NodeState> voters = new TreeMap<>();
-        for (DurabilityRule rule : rules) {
+        for (QuorumRule rule : rules) {
             for (String voter : rule.voters()) {
                 evidence.state(voter)
                         .filter(NodeState::inRecovery)
@@ -54,14 +51,16 @@ public record Advice(String text, Map<String, String> nodes) {
                         spec,
                         primary,
                         voters,
-                        node -> Eligibility.declared(spec, primary, Mandate.AUTOMATIC, node));
+                        node ->
+                                Eligibility.fromClusterFile(
+                                        spec, primary, Mandate.AUTOMATIC, node));
         @Nullable String to = candidates.best(null);
         Map<String, String> nodes = new TreeMap<>();
         for (String voter : voters.keySet()) {
             nodes.put(
                     voter,
                     voter.equals(to)
-                            ? "would be promoted: its WAL ends at " + candidates.end(voter)
+                            ? "would be promoted: its WAL ends at " + candidates.walEndText(voter)
                             : candidates.objection(voter).orElse("would follow the new primary"));
         }
         return new Advice(

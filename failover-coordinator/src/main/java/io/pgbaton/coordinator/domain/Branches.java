@@ -1,13 +1,13 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +48,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     public record Result(Map<String, String> objections, boolean undecided) {}
 
     /** A candidate that may have acknowledged commits. */
-    private record Promotion(Epoch epoch, DurabilityRule rule, Fork fork) {}
+    private record Promotion(Epoch epoch, QuorumRule rule, Fork fork) {}
 
     /**
      * Excludes the voter with the furthest WAL position, repeatedly, for as long as that voter is
@@ -110,7 +110,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
      * Returns whether a voter's WAL may end in commits of this candidate that precede its marker.
      */
     private boolean mayHaveAcknowledged(Revoked log, Promotion promotion) {
-        Position position = log.position();
+        WalPosition position = log.position();
         return promotion.rule().voters().contains(log.node())
                 && position.unmarkedPromotion()
                 && position.history().timeline() > promotion.fork().timeline()
@@ -147,7 +147,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                 .map(Promotion::rule)
                 .filter(rule -> rule.primary().equals(promotion.rule().primary()))
                 .filter(rule -> !rule.voters().contains(topology.primary()))
-                .filter(rule -> !Unsealed.widened(spec, rule, rule.epoch()).equals(rule))
+                .filter(rule -> !AbandonedEpochs.widened(spec, rule, rule.epoch()).equals(rule))
                 .anyMatch(rule -> rule.voters().contains(log.node()));
     }
 

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +49,7 @@ public final class CandidateChoice {
             ClusterSpec spec,
             Epoch epoch,
             String oldPrimary,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             int nInForce,
             Collection<Revoked> revoked,
             Mandate mandate,
@@ -77,13 +77,13 @@ public final class CandidateChoice {
             ClusterSpec spec,
             Epoch epoch,
             String oldPrimary,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             int nInForce,
             Collection<Revoked> revoked,
             Mandate mandate,
             Branches.Check branches,
             Veto passedOver) {
-        SortedMap<String, Revoked> all = heard(rules, revoked, mandate);
+        SortedMap<String, Revoked> all = comparedStandbys(rules, revoked, mandate);
         SortedMap<String, Revoked> voters = ofOneSystem(rules, all, mandate);
         SortedMap<String, String> against = new TreeMap<>();
         for (Revoked r : all.values()) {
@@ -91,7 +91,7 @@ public final class CandidateChoice {
                 against.put(r.node(), Objection.OTHER_SYSTEM.text(r.systemIdentifier()));
             }
         }
-        if (!mandate.enough(rules, voters.keySet())) {
+        if (!mandate.hasEnoughRevoked(rules, voters.keySet())) {
             missing(rules, voters.keySet()).forEach(against::putIfAbsent);
             return new Outcome.Refused(Veto.TOO_FEW_REVOKED, against);
         }
@@ -103,8 +103,8 @@ public final class CandidateChoice {
         voters.keySet().removeAll(excluded.objections().keySet());
         List<Revoked> legal = new ArrayList<>();
         for (Revoked r : voters.values()) {
-            Eligibility.declared(spec, oldPrimary, mandate, r.node())
-                    .revoked(r, voters.values(), mandate)
+            Eligibility.fromClusterFile(spec, oldPrimary, mandate, r.node())
+                    .checkFinalPosition(r, voters.values(), mandate)
                     .objection()
                     .ifPresentOrElse(o -> against.put(r.node(), o), () -> legal.add(r));
         }
@@ -135,18 +135,18 @@ public final class CandidateChoice {
      * waived missing voters, all revoked standbys are compared, because a non-voter may have more
      * WAL than the remaining voters.
      */
-    private static SortedMap<String, Revoked> heard(
-            Collection<DurabilityRule> rules, Collection<Revoked> revoked, Mandate mandate) {
+    private static SortedMap<String, Revoked> comparedStandbys(
+            Collection<QuorumRule> rules, Collection<Revoked> revoked, Mandate mandate) {
         SortedMap<String, Revoked> voters = new TreeMap<>();
         for (Revoked r : revoked) {
-            if (!mandate.proves() || votes(rules, r.node())) {
+            if (!mandate.waivesNoVoters() || votes(rules, r.node())) {
                 voters.put(r.node(), r);
             }
         }
         return voters;
     }
 
-    private static boolean votes(Collection<DurabilityRule> rules, String node) {
+    private static boolean votes(Collection<QuorumRule> rules, String node) {
         return rules.stream().anyMatch(rule -> rule.voters().contains(node));
     }
 
@@ -156,17 +156,17 @@ public final class CandidateChoice {
      * I3 requires a majority of each quorum rule, so at most one system can qualify.
      */
     private static SortedMap<String, Revoked> ofOneSystem(
-            Collection<DurabilityRule> rules, SortedMap<String, Revoked> voters, Mandate mandate) {
+            Collection<QuorumRule> rules, SortedMap<String, Revoked> voters, Mandate mandate) {
         if (voters.values().stream().map(Revoked::systemIdentifier).distinct().count() <= 1) {
             return voters;
         }
-        if (!mandate.proves()) {
+        if (!mandate.waivesNoVoters()) {
             return new TreeMap<>();
         }
         for (Revoked one : voters.values()) {
             SortedMap<String, Revoked> same = new TreeMap<>(voters);
             same.values().removeIf(r -> !r.systemIdentifier().equals(one.systemIdentifier()));
-            if (Quorum.enough(rules, same.keySet())) {
+            if (Quorum.hasEnoughRevoked(rules, same.keySet())) {
                 return same;
             }
         }
@@ -174,9 +174,9 @@ public final class CandidateChoice {
     }
 
     private static SortedMap<String, String> missing(
-            Collection<DurabilityRule> rules, Set<String> revoked) {
+            Collection<QuorumRule> rules, Set<String> revoked) {
         SortedMap<String, String> nodes = new TreeMap<>();
-        for (DurabilityRule rule : rules) {
+        for (QuorumRule rule : rules) {
             for (String voter : rule.voters()) {
                 if (!revoked.contains(voter)) {
                     nodes.put(voter, Objection.NOT_REVOKED.text(rule));
@@ -202,7 +202,7 @@ public final class CandidateChoice {
             ClusterSpec spec,
             Epoch epoch,
             int nInForce,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             Set<String> revoked,
             Revoked best) {
         SortedSet<String> voters = new TreeSet<>(revoked);
@@ -225,7 +225,7 @@ public final class CandidateChoice {
                         best.replayed());
         return new Outcome.Chosen(
                 new Journal.Candidate(
-                        best.node(), new DurabilityRule(epoch, best.node(), voters, n), fork));
+                        best.node(), new QuorumRule(epoch, best.node(), voters, n), fork));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import java.util.Optional;
@@ -33,9 +33,9 @@ record Candidates(
     Optional<String> objection(String node) {
         Eligibility eligibility = known.apply(node);
         if (heard.containsKey(node)) {
-            SortedMap<String, Position> logs = new TreeMap<>();
+            SortedMap<String, WalPosition> logs = new TreeMap<>();
             heard.forEach((name, state) -> logs.put(name, Eligibility.position(state)));
-            eligibility.among(logs);
+            eligibility.requireFurthest(logs);
         }
         return eligibility.objection();
     }
@@ -55,7 +55,7 @@ record Candidates(
     }
 
     /** Returns the end of a node's WAL as text for operators. */
-    String end(String node) {
+    String walEndText(String node) {
         return Optional.ofNullable(heard.get(node))
                 .flatMap(LastAnswer::endOf)
                 .map(Lsn::toString)

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.HeartbeatOutcome;
@@ -47,9 +47,9 @@ record CommitEvidence(
         SortedSet<String> readOnly = new TreeSet<>();
         List<Duration> hanging = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        Map<String, Sighting> sightings = evidence.of(topology.primary());
+        Map<String, AgedObservation> sightings = evidence.of(topology.primary());
         for (String vantage : spec.failover().vantages()) {
-            Sighting sighting = sightings.get(vantage);
+            AgedObservation sighting = sightings.get(vantage);
             NodeObserved.Heartbeat heartbeat =
                     sighting == null || !sighting.fresh() || !sighting.answered()
                             ? null
@@ -73,7 +73,7 @@ record CommitEvidence(
                 diskFull,
                 readOnly,
                 hanging.size() < majority ? Duration.ZERO : hanging.get(majority - 1),
-                dry(topology, evidence),
+                votersIdleFor(topology, evidence),
                 lines);
     }
 
@@ -84,10 +84,10 @@ record CommitEvidence(
         return hanging.compareTo(dry) < 0 ? hanging : dry;
     }
 
-    private static Duration dry(Topology topology, Evidence evidence) {
-        List<DurabilityRule> rules = topology.rules();
+    private static Duration votersIdleFor(Topology topology, Evidence evidence) {
+        List<QuorumRule> rules = topology.rules();
         Map<String, Duration> stalls = new TreeMap<>();
-        topology.voters().forEach(voter -> stalls.put(voter, stalled(evidence, voter)));
+        topology.voters().forEach(voter -> stalls.put(voter, stalledFor(evidence, voter)));
         return stalls.values().stream()
                 .filter(Duration::isPositive)
                 .sorted(Comparator.reverseOrder())
@@ -96,8 +96,8 @@ record CommitEvidence(
                 .orElse(Duration.ZERO);
     }
 
-    private static boolean starved(List<DurabilityRule> rules, Set<String> voters) {
-        return rules.stream().allMatch(rule -> rule.starvedBy(voters));
+    private static boolean starved(List<QuorumRule> rules, Set<String> voters) {
+        return rules.stream().allMatch(rule -> rule.cannotAcknowledgeWithout(voters));
     }
 
     private static Set<String> atLeast(Map<String, Duration> stalls, Duration stall) {
@@ -111,7 +111,7 @@ record CommitEvidence(
      * Returns how long a voter has received nothing: the shortest time that any vantage reports, or
      * zero if none reports one.
      */
-    private static Duration stalled(Evidence evidence, String voter) {
+    private static Duration stalledFor(Evidence evidence, String voter) {
         return evidence.of(voter).values().stream()
                 .filter(s -> s.fresh() && s.answered())
                 .map(s -> s.seen().stalledMillis())

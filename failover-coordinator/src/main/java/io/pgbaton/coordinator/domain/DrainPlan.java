@@ -63,7 +63,7 @@ public record DrainPlan(
                                         pool.name(),
                                         queryWait == null
                                                 ? "not reported by any health-monitor"
-                                                : Quantity.text(queryWait));
+                                                : Quantity.format(queryWait));
             }
         }
         return new DrainPlan(drain.timeout(), pause, drain.terminate(), limit);
@@ -83,8 +83,8 @@ public record DrainPlan(
                         .formatted(
                                 timeout.isZero()
                                         ? ""
-                                        : "up to " + Quantity.text(timeout) + ", and ",
-                                Quantity.text(pause),
+                                        : "up to " + Quantity.format(timeout) + ", and ",
+                                Quantity.format(pause),
                                 limit == null ? "" : " (" + limit + ")",
                                 terminate ? "terminates their sessions" : "aborts the switchover"));
     }
@@ -94,7 +94,7 @@ public record DrainPlan(
         return limit == null
                 ? ADVICE
                 : "the pause was limited to %s, because %s; %s"
-                        .formatted(Quantity.text(pause), limit, ADVICE);
+                        .formatted(Quantity.format(pause), limit, ADVICE);
     }
 
     private static Duration longer(Duration one, Duration other) {

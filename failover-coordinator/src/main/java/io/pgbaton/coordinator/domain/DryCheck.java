@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Collection;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class DryCheck {
      * @param without the node that is being replaced, which can be neither candidate nor voter
      */
     public static Optional<CandidateChoice.Outcome.Refused> check(
-            ClusterSpec spec, Collection<DurabilityRule> rules, Evidence evidence, String without) {
+            ClusterSpec spec, Collection<QuorumRule> rules, Evidence evidence, String without) {
         return check(spec, rules, evidence, without, "", Mandate.PLANNED);
     }
 
@@ -34,9 +34,9 @@ public final class DryCheck {
      *
      * @param oldPrimary the node whose region {@code failover.region} refers to
      */
-    public static Optional<CandidateChoice.Outcome.Refused> automatic(
+    public static Optional<CandidateChoice.Outcome.Refused> checkAutomatic(
             ClusterSpec spec,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             Evidence evidence,
             String without,
             String oldPrimary) {
@@ -48,16 +48,13 @@ public final class DryCheck {
      * regardless of their WAL positions.
      */
     public static SortedSet<String> successors(
-            ClusterSpec spec,
-            Collection<DurabilityRule> rules,
-            Evidence evidence,
-            String oldPrimary) {
+            ClusterSpec spec, Collection<QuorumRule> rules, Evidence evidence, String oldPrimary) {
         SortedSet<String> nodes = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             boolean able =
-                    known(spec, rules, oldPrimary, Mandate.AUTOMATIC, node.name())
-                            .after(oldPrimary)
-                            .seen(evidence)
+                    eligibilityIgnoringWal(spec, rules, oldPrimary, Mandate.AUTOMATIC, node.name())
+                            .requireNotPrimary(oldPrimary)
+                            .requireSeenAsStandby(evidence)
                             .objection()
                             .isEmpty();
             if (able) {
@@ -69,7 +66,7 @@ public final class DryCheck {
 
     private static Optional<CandidateChoice.Outcome.Refused> check(
             ClusterSpec spec,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             Evidence evidence,
             String without,
             String oldPrimary,
@@ -78,20 +75,21 @@ public final class DryCheck {
         Set<String> reachable = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             if (!node.name().equals(without)) {
-                Eligibility.anybody(node.name())
-                        .seen(evidence)
+                Eligibility.ignoringDeclaration(node.name())
+                        .requireSeenAsStandby(evidence)
                         .objection()
                         .ifPresentOrElse(
                                 o -> against.put(node.name(), o), () -> reachable.add(node.name()));
             }
         }
-        if (!Quorum.enough(rules, reachable)) {
+        if (!Quorum.hasEnoughRevoked(rules, reachable)) {
             return Optional.of(
                     new CandidateChoice.Outcome.Refused(Veto.TOO_FEW_REACHABLE, against));
         }
         boolean candidate = false;
         for (String node : reachable) {
-            Optional<String> objection = known(spec, rules, oldPrimary, mandate, node).objection();
+            Optional<String> objection =
+                    eligibilityIgnoringWal(spec, rules, oldPrimary, mandate, node).objection();
             objection.ifPresent(o -> against.put(node, o));
             candidate |= objection.isEmpty();
         }
@@ -104,12 +102,12 @@ public final class DryCheck {
      * Returns a node's eligibility by the criteria of {@link CandidateChoice} that do not depend on
      * its WAL.
      */
-    private static Eligibility known(
+    private static Eligibility eligibilityIgnoringWal(
             ClusterSpec spec,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             String oldPrimary,
             Mandate mandate,
             String node) {
-        return Eligibility.declared(spec, oldPrimary, mandate, node).votes(rules);
+        return Eligibility.fromClusterFile(spec, oldPrimary, mandate, node).requireVoter(rules);
     }
 }

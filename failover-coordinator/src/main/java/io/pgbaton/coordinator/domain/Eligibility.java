@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Lag;
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Objection}. Not thread-safe.
  *
  * <p>An evaluation starts from the node's declaration and then adds checks against two kinds of
- * evidence. {@link #seen} and the methods after it use the monitors' observations from before any
- * revocation. {@link #revoked} uses the final WAL position after the revocation, which is the only
- * basis for an actual promotion.
+ * evidence. {@link #requireSeenAsStandby} and the methods after it use the monitors' observations
+ * from before any revocation. {@link #checkFinalPosition} uses the final WAL position after the
+ * revocation, which is the only basis for an actual promotion.
  */
 public final class Eligibility {
 
@@ -44,7 +44,7 @@ public final class Eligibility {
      * Starts an evaluation that ignores the node's declaration, to check only whether its WAL
      * position could be read.
      */
-    static Eligibility anybody(String node) {
+    static Eligibility ignoringDeclaration(String node) {
         return new Eligibility(node);
     }
 
@@ -55,7 +55,8 @@ public final class Eligibility {
      * @param mandate who requested the promotion; {@code failover.region} restricts only automatic
      *     failovers
      */
-    static Eligibility declared(ClusterSpec spec, String oldPrimary, Mandate mandate, String node) {
+    static Eligibility fromClusterFile(
+            ClusterSpec spec, String oldPrimary, Mandate mandate, String node) {
         Eligibility eligibility = new Eligibility(node);
         Optional<ClusterSpec.Node> found = spec.node(node);
         if (found.isEmpty()) {
@@ -63,7 +64,9 @@ public final class Eligibility {
         }
         String home = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
         String region = found.get().region();
-        boolean anywhere = mandate.person() || spec.failover().region() != ClusterSpec.Region.SAME;
+        boolean anywhere =
+                mandate.requestedByOperator()
+                        || spec.failover().region() != ClusterSpec.Region.SAME;
         return eligibility
                 .require(found.get().promotable(), Objection.NOT_PROMOTABLE)
                 .require(anywhere || region.equals(home), Objection.ABROAD, region, home);
@@ -76,7 +79,7 @@ public final class Eligibility {
      * @param candidate whether the node's tags allow it to become the leader
      * @param synchronous the standbys that may have to acknowledge a commit; empty if none has to
      */
-    public static Eligibility member(
+    public static Eligibility fromPatroniMember(
             String node, boolean runs, boolean candidate, Set<String> synchronous) {
         return new Eligibility(node)
                 .require(runs, Objection.NO_MEMBER)
@@ -87,7 +90,7 @@ public final class Eligibility {
     }
 
     /** Requires that the node is not the primary that is being replaced. */
-    public Eligibility after(String primary) {
+    public Eligibility requireNotPrimary(String primary) {
         return require(!node.equals(primary), Objection.PRIMARY);
     }
 
@@ -97,7 +100,7 @@ public final class Eligibility {
      *
      * @param chosen that epoch's candidate, or null if it has none
      */
-    Eligibility insteadOf(@Nullable String chosen) {
+    Eligibility requireNotAbandoned(@Nullable String chosen) {
         return require(!node.equals(chosen), Objection.GIVEN_UP);
     }
 
@@ -105,13 +108,13 @@ public final class Eligibility {
      * Requires that the node is a voter, because only a voter's WAL proves which commits were
      * acknowledged.
      */
-    Eligibility votes(Collection<DurabilityRule> rules) {
+    Eligibility requireVoter(Collection<QuorumRule> rules) {
         return require(
                 rules.stream().anyMatch(rule -> rule.voters().contains(node)), Objection.NO_VOTER);
     }
 
     /** Requires that the node has recently answered a probe as a standby. */
-    public Eligibility seen(Evidence evidence) {
+    public Eligibility requireSeenAsStandby(Evidence evidence) {
         Optional<NodeState> state = evidence.state(node);
         return require(state.isPresent(), Objection.UNREACHABLE)
                 .require(state.isEmpty() || state.get().inRecovery(), Objection.NOT_STANDBY);
@@ -122,19 +125,19 @@ public final class Eligibility {
      *
      * @param logs the WAL positions to compare, including this node's
      */
-    Eligibility among(SortedMap<String, Position> logs) {
-        Position own = Objects.requireNonNull(logs.get(node));
-        Map.Entry<String, Position> best =
+    Eligibility requireFurthest(SortedMap<String, WalPosition> logs) {
+        WalPosition own = Objects.requireNonNull(logs.get(node));
+        Map.Entry<String, WalPosition> best =
                 logs.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow();
         return require(
                 own.compareTo(best.getValue()) >= 0,
                 Objection.BEHIND,
                 best.getKey(),
-                behind(own, best.getValue()));
+                describeBehind(own, best.getValue()));
     }
 
     /** Describes for operators how a WAL position is behind the furthest one. */
-    private static String behind(Position own, Position best) {
+    private static String describeBehind(WalPosition own, WalPosition best) {
         if (!own.marker().epoch().equals(best.marker().epoch())) {
             return "epoch " + own.marker().epoch() + " < " + best.marker().epoch();
         }
@@ -147,8 +150,8 @@ public final class Eligibility {
      * Returns a running node's WAL position as the monitors see it. The position has no marker,
      * because the monitors do not read markers.
      */
-    static Position position(NodeState state) {
-        return new Position(
+    static WalPosition position(NodeState state) {
+        return new WalPosition(
                 new Marker(Epoch.NONE, "", Lsn.ZERO),
                 new TimelineHistory(state.timeline(), List.of()),
                 LastAnswer.endOf(state).orElse(Lsn.ZERO));
@@ -158,7 +161,7 @@ public final class Eligibility {
      * Requires that the node could take over immediately from the running primary, with all of its
      * data.
      */
-    Eligibility follows(ClusterSpec spec, Topology topology, Evidence evidence) {
+    Eligibility requireCaughtUp(ClusterSpec spec, Topology topology, Evidence evidence) {
         Optional<NodeState> seen = evidence.state(node);
         if (seen.isEmpty()) {
             return this;
@@ -175,7 +178,7 @@ public final class Eligibility {
         return require(
                         StreamingStandbys.follows(spec, topology, node, state),
                         Objection.NOT_STREAMING)
-                .near(evidence, topology.primary())
+                .requireLowLag(evidence, topology.primary())
                 .require(!state.replayPaused(), Objection.REPLAY_PAUSED)
                 .require(backlog <= Lag.MOST, Objection.REPLAY_LAGGING, backlog)
                 .require(!older, Objection.OLDER);
@@ -184,15 +187,17 @@ public final class Eligibility {
     /**
      * Requires that the primary reports the node as streaming, with a flush lag within the limit.
      */
-    public Eligibility near(Evidence evidence, String primary) {
+    public Eligibility requireLowLag(Evidence evidence, String primary) {
         Optional<Long> behind = evidence.lag(primary, node);
         return require(behind.isPresent(), Objection.NO_WALSENDER)
                 .require(behind.orElse(0L) <= Lag.MOST, Objection.LAGGING, behind.orElse(0L));
     }
 
     /** Requires that the readiness checks found nothing that bars the node from promotion. */
-    Eligibility ready(Readiness readiness) {
-        readiness.against(node).ifPresent(why -> require(false, Objection.NOT_READY, why));
+    Eligibility requireReady(Readiness readiness) {
+        readiness
+                .promotionBlockers(node)
+                .ifPresent(why -> require(false, Objection.NOT_READY, why));
         return this;
     }
 
@@ -202,7 +207,7 @@ public final class Eligibility {
      * acceptable in a failover, but not in a switchover, which can wait. A two-node cluster has no
      * alternative, so it is exempt, provided that it has {@code rejoin.reclone: automatic}.
      */
-    Eligibility acknowledged(ClusterSpec spec, Collection<DurabilityRule> rules) {
+    Eligibility requireAnotherVoter(ClusterSpec spec, Collection<QuorumRule> rules) {
         boolean served =
                 spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE
                         || rules.stream()
@@ -220,14 +225,14 @@ public final class Eligibility {
      *
      * @param all the revoked standbys that are compared
      */
-    Eligibility revoked(Revoked own, Collection<Revoked> all, Mandate mandate) {
-        SortedMap<String, Position> logs = new TreeMap<>();
+    Eligibility checkFinalPosition(Revoked own, Collection<Revoked> all, Mandate mandate) {
+        SortedMap<String, WalPosition> logs = new TreeMap<>();
         all.forEach(other -> logs.put(other.node(), other.position()));
         int newest = all.stream().mapToInt(Revoked::serverVersion).max().orElseThrow();
-        return among(logs)
+        return requireFurthest(logs)
                 .require(!own.delayed(), Objection.DELAYED)
                 .require(
-                        mandate.proves() || !own.position().unmarkedPromotion(),
+                        mandate.waivesNoVoters() || !own.position().unmarkedPromotion(),
                         Objection.UNSEALED_PROMOTION)
                 .require(major(own.serverVersion()) >= major(newest), Objection.OLDER);
     }

@@ -14,10 +14,10 @@ import java.util.Optional;
  *
  * @param byNode the latest observations, by node and then by vantage
  */
-public record Evidence(Map<String, Map<String, Sighting>> byNode) {
+public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
 
     /** Returns each vantage's latest observation of a node. */
-    public Map<String, Sighting> of(String node) {
+    public Map<String, AgedObservation> of(String node) {
         return byNode.getOrDefault(node, Map.of());
     }
 
@@ -25,7 +25,7 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
      * Returns this evidence without the observations of a node that are older than the given age.
      */
     public Evidence since(String node, Duration ago) {
-        Map<String, Sighting> newer = new HashMap<>(of(node));
+        Map<String, AgedObservation> newer = new HashMap<>(of(node));
         newer.values().removeIf(sighting -> sighting.age().compareTo(ago) > 0);
         return with(node, newer);
     }
@@ -35,7 +35,7 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
      * which was {@code ago} before now.
      */
     public Evidence servedSince(String node, Duration ago) {
-        Map<String, Sighting> left = new HashMap<>();
+        Map<String, AgedObservation> left = new HashMap<>();
         of(node).forEach(
                         (vantage, sighting) ->
                                 sighting.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
@@ -44,13 +44,13 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
 
     /** Returns this evidence without the observations of the given nodes. */
     public Evidence without(Collection<String> nodes) {
-        Map<String, Map<String, Sighting>> others = new HashMap<>(byNode);
+        Map<String, Map<String, AgedObservation>> others = new HashMap<>(byNode);
         others.keySet().removeAll(nodes);
         return new Evidence(others);
     }
 
-    private Evidence with(String node, Map<String, Sighting> sightings) {
-        Map<String, Map<String, Sighting>> all = new HashMap<>(byNode);
+    private Evidence with(String node, Map<String, AgedObservation> sightings) {
+        Map<String, Map<String, AgedObservation>> all = new HashMap<>(byNode);
         all.put(node, sightings);
         return new Evidence(all);
     }
@@ -61,7 +61,7 @@ public record Evidence(Map<String, Map<String, Sighting>> byNode) {
     public Optional<NodeState> state(String node) {
         return of(node).values().stream()
                 .filter(s -> s.fresh() && s.answered())
-                .min(Comparator.comparing(Sighting::age))
+                .min(Comparator.comparing(AgedObservation::age))
                 .map(s -> Objects.requireNonNull(s.seen().state()));
     }
 

@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record ForcePreflight(
         ClusterSpec spec,
         Topology topology,
-        Collection<DurabilityRule> rules,
+        Collection<QuorumRule> rules,
         Evidence evidence,
         Judgement judgement,
         @Nullable Hold hold,
@@ -41,14 +41,14 @@ public record ForcePreflight(
         Map<String, LastAnswer> last) {
 
     /** Runs the checks for this request, and returns the report. */
-    public FailoverReport report(FailoverRequest order) {
+    public FailoverReport report(ForcedFailoverRequest order) {
         SortedMap<String, NodeState> standbys = standbys();
-        List<String> missing = missing(standbys.keySet());
+        List<String> missing = missingVoters(standbys.keySet());
         Candidates candidates = candidates(standbys, missing.isEmpty());
         @Nullable String to = candidates.best(order.to());
         List<Check> checks = new ArrayList<>();
         checks.add(primary());
-        checks.add(held());
+        checks.add(checkHold());
         checks.add(journal());
         checks.add(candidate(candidates, order.to(), to));
         checks.add(voters(missing));
@@ -61,9 +61,9 @@ public record ForcePreflight(
                 topology.primary(),
                 to,
                 checks,
-                losses.lines(suspects(), missing, rules, to),
+                losses.lines(possiblePrimaries(), missing, rules, to),
                 missing,
-                missing.isEmpty() ? Long.valueOf(0) : losses.seenPast(to),
+                missing.isEmpty() ? Long.valueOf(0) : losses.bytesSeenPastCandidate(to),
                 missing.isEmpty() ? 0L : null);
     }
 
@@ -71,7 +71,7 @@ public record ForcePreflight(
      * Returns the nodes that could be accepting writes: the primary, and the candidate of the open
      * journal.
      */
-    private SortedSet<String> suspects() {
+    private SortedSet<String> possiblePrimaries() {
         SortedSet<String> nodes = new TreeSet<>(Set.of(topology.primary()));
         if (open != null && open.candidate() != null) {
             nodes.add(open.candidate().node());
@@ -82,7 +82,7 @@ public record ForcePreflight(
     private SortedMap<String, NodeState> standbys() {
         SortedMap<String, NodeState> standbys = new TreeMap<>();
         for (ClusterSpec.Node node : spec.nodes()) {
-            if (!suspects().contains(node.name())) {
+            if (!possiblePrimaries().contains(node.name())) {
                 evidence.state(node.name())
                         .filter(NodeState::inRecovery)
                         .ifPresent(state -> standbys.put(node.name(), state));
@@ -95,10 +95,10 @@ public record ForcePreflight(
      * Returns the unreachable voters of each quorum rule for which the reachable ones do not
      * satisfy I3.
      */
-    private List<String> missing(Set<String> reachable) {
+    private List<String> missingVoters(Set<String> reachable) {
         SortedSet<String> missing = new TreeSet<>();
-        for (DurabilityRule rule : rules) {
-            if (!rule.revokedBy(reachable)) {
+        for (QuorumRule rule : rules) {
+            if (!rule.enoughRevoked(reachable)) {
                 missing.addAll(rule.voters());
             }
         }
@@ -119,11 +119,11 @@ public record ForcePreflight(
     private Eligibility eligibility(String node, boolean votersOnly) {
         Journal.Candidate chosen = open == null ? null : open.candidate();
         Eligibility eligibility =
-                Eligibility.declared(spec, topology.primary(), Mandate.PLANNED, node)
-                        .after(topology.primary())
-                        .insteadOf(chosen == null ? null : chosen.node())
-                        .seen(evidence);
-        return votersOnly ? eligibility.votes(rules) : eligibility;
+                Eligibility.fromClusterFile(spec, topology.primary(), Mandate.PLANNED, node)
+                        .requireNotPrimary(topology.primary())
+                        .requireNotAbandoned(chosen == null ? null : chosen.node())
+                        .requireSeenAsStandby(evidence);
+        return votersOnly ? eligibility.requireVoter(rules) : eligibility;
     }
 
     private Check primary() {
@@ -144,7 +144,7 @@ public record ForcePreflight(
      * Checks the hold. An operator's hold must be released first; pgbaton's own holds block only
      * automatic failovers.
      */
-    private Check held() {
+    private Check checkHold() {
         if (hold == null) {
             return new Check("hold", true, "none");
         }
@@ -152,7 +152,7 @@ public record ForcePreflight(
         return new Check(
                 "hold",
                 !persons,
-                hold.told() + (persons ? "; run pgbaton release to end the hold" : ""));
+                hold.describe() + (persons ? "; run pgbaton release to end the hold" : ""));
     }
 
     private Check journal() {
@@ -183,15 +183,15 @@ public record ForcePreflight(
      * Returns the checks of the report that verify that the nodes which could still accept writes
      * are down.
      */
-    public List<Check> downChecks(FailoverRequest order) {
-        boolean votersMissing = !missing(standbys().keySet()).isEmpty();
-        return suspects().stream()
+    public List<Check> downChecks(ForcedFailoverRequest order) {
+        boolean votersMissing = !missingVoters(standbys().keySet()).isEmpty();
+        return possiblePrimaries().stream()
                 .filter(node -> votersMissing || !node.equals(topology.primary()))
                 .map(node -> down(node, order))
                 .toList();
     }
 
-    private Check down(String node, FailoverRequest order) {
+    private Check down(String node, ForcedFailoverRequest order) {
         SignsOfLife signs = new SignsOfLife(spec, topology, evidence);
         String name = "down " + node;
         if (evidence.state(node).filter(NodeState::inRecovery).isPresent()) {
@@ -218,7 +218,7 @@ public record ForcePreflight(
                                 + " isolated from clients and standbys, then add --fenced");
     }
 
-    private static Check accepted(List<String> missing, FailoverRequest order) {
+    private static Check accepted(List<String> missing, ForcedFailoverRequest order) {
         List<String> more = new ArrayList<>(missing);
         more.removeAll(order.without());
         return new Check(
@@ -232,7 +232,7 @@ public record ForcePreflight(
 
     private Check candidate(Candidates candidates, @Nullable String wanted, @Nullable String to) {
         if (to != null) {
-            return new Check("candidate", true, to + " has WAL up to " + candidates.end(to));
+            return new Check("candidate", true, to + " has WAL up to " + candidates.walEndText(to));
         }
         Collection<String> asked = wanted == null ? candidates.heard().keySet() : List.of(wanted);
         List<String> against = new ArrayList<>();

@@ -40,11 +40,11 @@ public final class Judge {
                 reason(verdict, primary, voters, commits),
                 lines,
                 verdict instanceof Verdict.Stuck
-                        || unheard(spec, primary, voters, commits)
-                        || shut(spec, logins),
+                        || votersConnectedButIdle(spec, primary, voters, commits)
+                        || loginsFailedTooLong(spec, logins),
                 verdict instanceof Verdict.Inconclusive
                         && primary.provenDead().size() >= spec.failover().majority(),
-                blinded(spec, topology, verdict, primary, voters));
+                unreadableVoters(spec, topology, verdict, primary, voters));
     }
 
     private static Optional<Verdict> twoWritable(
@@ -119,7 +119,7 @@ public final class Judge {
      * connected but receive nothing. The primary is then either hung, or idle and cut off from the
      * vantages only. Making the voters reconnect shows which.
      */
-    private static boolean unheard(
+    private static boolean votersConnectedButIdle(
             ClusterSpec spec,
             PrimaryEvidence primary,
             VoterEvidence voters,
@@ -134,7 +134,7 @@ public final class Judge {
      * then made to reconnect. If they are locked out like other clients, the primary becomes stuck;
      * if they can log in, it keeps serving.
      */
-    private static boolean shut(ClusterSpec spec, LoginEvidence logins) {
+    private static boolean loginsFailedTooLong(ClusterSpec spec, LoginEvidence logins) {
         Duration patience = spec.failover().noLogins();
         return patience.isPositive() && logins.shut().compareTo(patience) >= 0;
     }
@@ -143,7 +143,7 @@ public final class Judge {
      * Returns the voters whose replication status the monitor role may not read, if only their
      * confirmation is missing to convict the primary.
      */
-    private static Set<String> blinded(
+    private static Set<String> unreadableVoters(
             ClusterSpec spec,
             Topology topology,
             Verdict verdict,
@@ -154,7 +154,7 @@ public final class Judge {
                         || verdict instanceof Verdict.UnreachableFrom;
         return undecided
                         && primary.provenMissing().size() >= spec.failover().majority()
-                        && voters.blind(topology)
+                        && voters.hasDecisiveUnreadable(topology)
                 ? Set.copyOf(voters.unread())
                 : Set.of();
     }
@@ -194,7 +194,7 @@ public final class Judge {
                     "writes are rejected (SQLSTATE 25006), reported by vantages "
                             + commits.readOnly();
             case Verdict.NoLogins n ->
-                    (OwnRole.concerns(n.why())
+                    (OwnRole.isRoleSpecific(n.why())
                                     ? "the health-monitors cannot open new connections, and clients may be affected too: "
                                     : "existing sessions work, but new connections fail: ")
                             + n.why();

@@ -14,10 +14,10 @@ import java.util.Set;
  * @param evidence one line for each vantage and each voter
  * @param redial whether the voters' connections are in doubt, so that making them reconnect would
  *     give more evidence
- * @param proven whether a majority of vantages has proof that the primary is dead, and a conviction
- *     lacks only the confirmation of unreachable voters
- * @param unread the voters whose walreceiver status the monitor role may not read, if a conviction
- *     lacks only their confirmation; otherwise empty
+ * @param deadButUnconfirmed whether a majority of vantages has proof that the primary is dead, and
+ *     a conviction lacks only the confirmation of unreachable voters
+ * @param unreadableVoters the voters whose walreceiver status the monitor role may not read, if a
+ *     conviction lacks only their confirmation; otherwise empty
  */
 public record Judgement(
         Verdict verdict,
@@ -25,5 +25,5 @@ public record Judgement(
         String reason,
         List<String> evidence,
         boolean redial,
-        boolean proven,
-        Set<String> unread) {}
+        boolean deadButUnconfirmed,
+        Set<String> unreadableVoters) {}

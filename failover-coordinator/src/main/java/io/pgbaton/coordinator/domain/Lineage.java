@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.WalPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param own a promoted node's line including its own timeline; null if no node can have followed
  *     it yet, or if {@code shared} is the whole line
  */
-public record Lineage(Line shared, @Nullable Line own) {
+public record Lineage(WalHistory shared, @Nullable WalHistory own) {
 
     /** Returns a lineage that consists of a single line. */
-    public static Lineage of(Line line) {
+    public static Lineage of(WalHistory line) {
         return new Lineage(line, null);
     }
 
     /** Returns whether a node's WAL is a prefix of the primary's WAL history. */
-    public boolean holds(Position log) {
-        return line(log).holds(log);
+    public boolean contains(WalPosition log) {
+        return line(log).containsPrefix(log);
     }
 
     /** Returns whether the primary's WAL history is known up to the end of a node's WAL. */
-    public boolean covers(Position log) {
-        return line(log).covers(log);
+    public boolean covers(WalPosition log) {
+        return line(log).isKnownUpTo(log);
     }
 
     /** Returns the part of the primary's WAL history that a node's WAL is compared with. */
-    public Line line(Position log) {
+    public WalHistory line(WalPosition log) {
         return own != null && log.history().timeline() == own.history().timeline() ? own : shared;
     }
 

@@ -24,13 +24,13 @@ import java.util.Map;
  */
 record LoginEvidence(Duration failing, Duration shut, String why, List<String> lines) {
 
-    static LoginEvidence of(ClusterSpec.Failover failover, Map<String, Sighting> primary) {
+    static LoginEvidence of(ClusterSpec.Failover failover, Map<String, AgedObservation> primary) {
         List<Duration> failing = new ArrayList<>();
         List<Duration> shut = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         String why = "";
         for (String vantage : failover.vantages()) {
-            Sighting sighting = primary.get(vantage);
+            AgedObservation sighting = primary.get(vantage);
             NodeObserved.Logins logins =
                     sighting == null || !sighting.fresh() || !sighting.answered()
                             ? null

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.FailoverReport;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ record Losses(ClusterSpec spec, Evidence evidence, Map<String, LastAnswer> last)
     List<FailoverReport.Line> lines(
             Collection<String> suspects,
             Collection<String> missing,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             @Nullable String to) {
         List<FailoverReport.Line> lines = new ArrayList<>();
         for (ClusterSpec.Node declared : spec.nodes()) {
@@ -47,7 +47,7 @@ record Losses(ClusterSpec spec, Evidence evidence, Map<String, LastAnswer> last)
      * Returns the largest number of WAL bytes that another node was seen to have beyond the
      * candidate's end, or null if that is unknown.
      */
-    @Nullable Long seenPast(@Nullable String candidate) {
+    @Nullable Long bytesSeenPastCandidate(@Nullable String candidate) {
         Optional<Lsn> own = candidate == null ? Optional.empty() : end(candidate);
         if (own.isEmpty()) {
             return null;

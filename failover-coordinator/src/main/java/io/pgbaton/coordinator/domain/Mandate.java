@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * Describes whether an operator requested a promotion, and which checks the request waives
  * (docs/decisions/0041).
  *
- * @param person whether an operator requested the promotion; the restrictions on automatic
- *     failovers then do not apply
+ * @param requestedByOperator whether an operator requested the promotion; the restrictions on
+ *     automatic failovers then do not apply
  * @param to the requested node, or null for the one with the furthest WAL position
- * @param without the missing voters that the operator has waived, which count as revoked
+ * @param waivedVoters the missing voters that the operator has waived, which count as revoked
  */
-public record Mandate(boolean person, @Nullable String to, Set<String> without) {
+public record Mandate(boolean requestedByOperator, @Nullable String to, Set<String> waivedVoters) {
 
     /** The mandate of an automatic failover. */
     public static final Mandate AUTOMATIC = new Mandate(false, null, Set.of());
@@ -28,26 +28,26 @@ public record Mandate(boolean person, @Nullable String to, Set<String> without) 
     public static final Mandate PLANNED = new Mandate(true, null, Set.of());
 
     public Mandate {
-        without = Set.copyOf(without);
+        waivedVoters = Set.copyOf(waivedVoters);
     }
 
     /** Returns the mandate of a forced failover. */
-    public static Mandate of(FailoverRequest order) {
+    public static Mandate of(ForcedFailoverRequest order) {
         return new Mandate(true, order.to(), Set.copyOf(order.without()));
     }
 
     /** Returns whether the revoked voters alone must satisfy I3, because no voter is waived. */
-    public boolean proves() {
-        return without.isEmpty();
+    public boolean waivesNoVoters() {
+        return waivedVoters.isEmpty();
     }
 
     /**
      * Returns whether I3 is satisfied when the waived voters count as revoked. At least one node
      * must really have been revoked.
      */
-    public boolean enough(Collection<DurabilityRule> rules, Collection<String> revoked) {
+    public boolean hasEnoughRevoked(Collection<QuorumRule> rules, Collection<String> revoked) {
         Set<String> counted = new TreeSet<>(revoked);
-        counted.addAll(without);
-        return !revoked.isEmpty() && Quorum.enough(rules, counted);
+        counted.addAll(waivedVoters);
+        return !revoked.isEmpty() && Quorum.hasEnoughRevoked(rules, counted);
     }
 }

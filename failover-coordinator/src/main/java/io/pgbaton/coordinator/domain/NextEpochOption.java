@@ -2,9 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static java.util.Collections.disjoint;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -20,8 +20,8 @@ import java.util.TreeSet;
  * Determines from the monitors' observations whether a stalled recovery should be abandoned
  * although I3 allows no other node to be promoted. No safety decision depends on the result: the
  * next epoch proves its own steps, and may still continue with the same candidate ({@link
- * Unsealed}). An epoch that an operator forced is abandoned only by another forced failover. Has no
- * side effects.
+ * AbandonedEpochs}). An epoch that an operator forced is abandoned only by another forced failover.
+ * Has no side effects.
  */
 public final class NextEpochOption {
 
@@ -39,23 +39,23 @@ public final class NextEpochOption {
             Journal open,
             Evidence evidence) {
         Journal.Candidate candidate = open.candidate();
-        List<DurabilityRule> unsealed =
+        List<QuorumRule> unsealed =
                 Quorum.unsealed(topology, epochs).stream()
                         .map(EpochRecord::rule)
                         .filter(Objects::nonNull)
                         .toList();
         if (candidate == null
-                || open.ordered()
-                || !unsealed.stream().allMatch(DurabilityRule::synchronous)) {
+                || open.forced()
+                || !unsealed.stream().allMatch(QuorumRule::synchronous)) {
             return Optional.empty();
         }
         NodeState writable =
                 evidence.state(candidate.node()).filter(state -> !state.inRecovery()).orElse(null);
         if (writable == null) {
-            return withoutIt(spec, unsealed, candidate, evidence);
+            return reasonToDropCandidate(spec, unsealed, candidate, evidence);
         }
         return writable.timeline() > candidate.fork().timeline()
-                ? anotherRule(spec, open, candidate, evidence)
+                ? reasonToWidenRule(spec, open, candidate, evidence)
                 : Optional.of(
                         candidate.node()
                                 + " was killed during its promotion, and restarted on the old timeline [T10]");
@@ -65,12 +65,12 @@ public final class NextEpochOption {
      * Returns a reason to retry with a wider quorum rule: the candidate's marker waits for
      * unreachable voters, and other nodes could acknowledge it instead [H3].
      */
-    private static Optional<String> anotherRule(
+    private static Optional<String> reasonToWidenRule(
             ClusterSpec spec, Journal open, Journal.Candidate candidate, Evidence evidence) {
-        DurabilityRule rule = candidate.rule();
+        QuorumRule rule = candidate.rule();
         List<String> reachable =
                 rule.voters().stream().filter(voter -> evidence.state(voter).isPresent()).toList();
-        boolean more = !Unsealed.widened(spec, rule, rule.epoch()).equals(rule);
+        boolean more = !AbandonedEpochs.widened(spec, rule, rule.epoch()).equals(rule);
         return open.phase() == RecoveryPhase.SEALING && !rule.acknowledgedBy(reachable) && more
                 ? Optional.of(
                         candidate.node()
@@ -87,14 +87,14 @@ public final class NextEpochOption {
      *
      * @param epochs all recorded epochs
      */
-    public static Optional<String> back(
+    public static Optional<String> rollBackToOldPrimary(
             ClusterSpec spec,
             Topology topology,
             Collection<EpochRecord> epochs,
             Journal open,
             Evidence evidence) {
         Journal.Candidate candidate = open.candidate();
-        List<DurabilityRule> unsealed =
+        List<QuorumRule> unsealed =
                 Quorum.unsealed(topology, epochs).stream()
                         .map(EpochRecord::rule)
                         .filter(Objects::nonNull)
@@ -102,8 +102,8 @@ public final class NextEpochOption {
         if (candidate == null
                 || open.kind() != Journal.Kind.SWITCHOVER
                 || open.phase() != RecoveryPhase.SEALING
-                || !unsealed.stream().allMatch(DurabilityRule::synchronous)
-                || !stands(topology, evidence)) {
+                || !unsealed.stream().allMatch(QuorumRule::synchronous)
+                || !isSealedPrimaryIntact(topology, evidence)) {
             return Optional.empty();
         }
         Set<String> others = new TreeSet<>();
@@ -119,7 +119,7 @@ public final class NextEpochOption {
         Set<String> heard = new TreeSet<>(others);
         heard.add(topology.primary());
         return others.stream().allMatch(node -> followsNobody(node, evidence))
-                        && Quorum.enough(unsealed, heard)
+                        && Quorum.hasEnoughRevoked(unsealed, heard)
                         && topology.rule().acknowledgedBy(left)
                 ? Optional.of(
                         "no standby can replicate from %s, so %s is reinstated as the primary; check the replication login at %s (password file, pg_hba.conf, certificates) in the logs of %s"
@@ -135,7 +135,7 @@ public final class NextEpochOption {
      * Returns whether the sealed primary is reachable, and still runs as a primary on the sealed
      * timeline.
      */
-    private static boolean stands(Topology topology, Evidence evidence) {
+    private static boolean isSealedPrimaryIntact(Topology topology, Evidence evidence) {
         return evidence.state(topology.primary())
                 .filter(state -> !state.inRecovery())
                 .filter(state -> state.timeline() == topology.timeline())
@@ -154,9 +154,9 @@ public final class NextEpochOption {
      * satisfy I3 for its quorum rule. Either they descend from the candidate [H4], or it has
      * acknowledged nothing and never will [H2].
      */
-    private static Optional<String> withoutIt(
+    private static Optional<String> reasonToDropCandidate(
             ClusterSpec spec,
-            List<DurabilityRule> unsealed,
+            List<QuorumRule> unsealed,
             Journal.Candidate candidate,
             Evidence evidence) {
         Set<String> standbys = new TreeSet<>();
@@ -170,7 +170,7 @@ public final class NextEpochOption {
                 standbys.add(node.name());
             }
         }
-        return Quorum.enough(unsealed, standbys)
+        return Quorum.hasEnoughRevoked(unsealed, standbys)
                 ? Optional.of(
                         candidate.node()
                                 + " is unreachable or not promoted; enough of its voters remain to continue without it")

@@ -98,20 +98,20 @@ public record NextStart(
         TARGETS.stream()
                 .filter(name -> !text(name).isEmpty())
                 .forEach(name -> found.add(name + " is set, so its recovery would stop there"));
-        if (next("max_replication_slots") < slots) {
+        if (nextValue("max_replication_slots") < slots) {
             found.add(
                     "max_replication_slots is %s, and it has %s slots"
-                            .formatted(next("max_replication_slots"), slots));
+                            .formatted(nextValue("max_replication_slots"), slots));
         }
-        if (next("superuser_reserved_connections") + next("reserved_connections")
-                >= next("max_connections")) {
+        if (nextValue("superuser_reserved_connections") + nextValue("reserved_connections")
+                >= nextValue("max_connections")) {
             found.add(
                     "superuser_reserved_connections plus reserved_connections must be less than max_connections");
         }
-        if (next("port") != now("port")) {
+        if (nextValue("port") != currentValue("port")) {
             found.add(
                     "port changes to %s, but the cluster file has %s"
-                            .formatted(next("port"), node.endpoint()));
+                            .formatted(nextValue("port"), node.endpoint()));
         }
         if (changes("listen_addresses") && !listensAt(node.host())) {
             found.add(
@@ -129,7 +129,7 @@ public record NextStart(
     }
 
     /** Returns the current value of an integer setting. */
-    long now(String name) {
+    long currentValue(String name) {
         return Long.parseLong(running.getOrDefault(name, "0"));
     }
 
@@ -137,14 +137,14 @@ public record NextStart(
      * Returns the value of an integer setting at the next start. PostgreSQL also reads hexadecimal,
      * octal and fractional numbers; it reports any other text as an error of the file.
      */
-    long next(String name) {
+    long nextValue(String name) {
         try {
             return Long.decode(text(name));
         } catch (NumberFormatException notAnInteger) {
             try {
                 return Math.round(Double.parseDouble(text(name)));
             } catch (NumberFormatException e) {
-                return now(name);
+                return currentValue(name);
             }
         }
     }

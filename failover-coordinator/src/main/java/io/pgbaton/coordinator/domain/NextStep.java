@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -24,7 +24,7 @@ public sealed interface NextStep {
     record Abandon(Journal open, String why) implements NextStep {}
 
     /** Fails over from the convicted primary, unless a veto applies. */
-    record Replace() implements NextStep {}
+    record FailOver() implements NextStep {}
 
     /**
      * Keeps the primary, which is not convicted: handles operators' requests, then routine
@@ -36,7 +36,7 @@ public sealed interface NextStep {
      * An open epoch that makes no progress for longer than this may be abandoned, if there is a
      * safe alternative.
      */
-    Duration IN_VAIN = Duration.ofSeconds(5);
+    Duration STALL_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * An open epoch whose candidate no standby follows may be rolled back to the old primary after
@@ -72,11 +72,11 @@ public sealed interface NextStep {
     static NextStep of(Seen seen) {
         Journal open = seen.open();
         if (open != null) {
-            return hopeless(seen, open)
+            return abandonReason(seen, open)
                     .<NextStep>map(why -> new Abandon(open, why))
                     .orElseGet(() -> new Resume(open));
         }
-        return seen.convicted() ? new Replace() : new Keep();
+        return seen.convicted() ? new FailOver() : new Keep();
     }
 
     /**
@@ -85,7 +85,7 @@ public sealed interface NextStep {
      * has made no progress for a long time, and a recovery could complete without that node; or the
      * epoch has made no progress for a long time, and the next epoch could do what this one cannot.
      */
-    private static Optional<String> hopeless(Seen seen, Journal open) {
+    private static Optional<String> abandonReason(Seen seen, Journal open) {
         Topology topology = seen.topology();
         Journal.Candidate candidate = open.candidate();
         String needed = candidate == null ? open.oldPrimary() : candidate.node();
@@ -93,7 +93,7 @@ public sealed interface NextStep {
                 && (open.phase() != RecoveryPhase.READOPTING || acknowledgesAlone(topology))) {
             return Optional.empty();
         }
-        boolean stuck = seen.inVain().compareTo(IN_VAIN) > 0;
+        boolean stuck = seen.inVain().compareTo(STALL_TIMEOUT) > 0;
         if ((isGone(seen, needed) || stuck) && hasOtherWay(seen, needed)) {
             return Optional.of(
                     needed + " is unreachable or makes no progress; another node can be promoted");
@@ -105,7 +105,8 @@ public sealed interface NextStep {
                         : Optional.empty();
         return option.isPresent() || seen.inVain().compareTo(UNFOLLOWED) <= 0
                 ? option
-                : NextEpochOption.back(seen.spec(), topology, seen.epochs(), open, seen.evidence());
+                : NextEpochOption.rollBackToOldPrimary(
+                        seen.spec(), topology, seen.epochs(), open, seen.evidence());
     }
 
     /**
@@ -113,7 +114,7 @@ public sealed interface NextStep {
      * keep serving clients unobserved.
      */
     private static boolean acknowledgesAlone(Topology topology) {
-        return !topology.rules().stream().allMatch(DurabilityRule::synchronous);
+        return !topology.rules().stream().allMatch(QuorumRule::synchronous);
     }
 
     /**
@@ -125,14 +126,14 @@ public sealed interface NextStep {
         long failing =
                 seen.evidence().of(node).entrySet().stream()
                         .filter(e -> failover.vantages().contains(e.getKey()))
-                        .filter(e -> e.getValue().fresh() && e.getValue().missing().isPositive())
+                        .filter(e -> e.getValue().fresh() && e.getValue().missedFor().isPositive())
                         .count();
         return failing >= failover.majority();
     }
 
     private static boolean hasOtherWay(Seen seen, String without) {
         Topology topology = seen.topology();
-        List<DurabilityRule> rules = Quorum.rules(topology, seen.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology, seen.epochs());
         // A candidate that may have acknowledged commits alone (n = 0) may have the only copy of
         // them.
         return rules.stream()
@@ -140,7 +141,7 @@ public sealed interface NextStep {
                                 rule ->
                                         rule.synchronous()
                                                 || rule.epoch().compareTo(topology.epoch()) <= 0)
-                && DryCheck.automatic(
+                && DryCheck.checkAutomatic(
                                 seen.spec(), rules, seen.evidence(), without, topology.primary())
                         .isEmpty();
     }

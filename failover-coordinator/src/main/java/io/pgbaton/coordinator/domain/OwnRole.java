@@ -21,7 +21,7 @@ public final class OwnRole {
      * Returns whether an error may be specific to pgbaton's role, and so says nothing about what
      * clients can do.
      */
-    public static boolean concerns(@Nullable String detail) {
+    public static boolean isRoleSpecific(@Nullable String detail) {
         return detail != null && CONCERNED.matcher(detail).find();
     }
 }

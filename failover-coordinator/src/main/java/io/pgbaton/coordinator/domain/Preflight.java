@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record Preflight(
         ClusterSpec spec,
         Topology topology,
-        List<DurabilityRule> rules,
+        List<QuorumRule> rules,
         Evidence evidence,
         Judgement judgement,
         @Nullable Hold hold,
@@ -64,15 +64,15 @@ public record Preflight(
         checks.add(primary());
         checks.add(candidate(to, against));
         checks.add(rule());
-        checks.add(voters());
-        String stuck = readiness.stuck().get(topology.primary());
+        checks.add(checkVoters());
+        String stuck = readiness.unmodifiableNodes().get(topology.primary());
         if (stuck != null && because == null) {
             checks.add(failed("settings", topology.primary() + ": " + stuck));
         }
-        if (!readiness.told().isEmpty()) {
+        if (!readiness.messages().isEmpty()) {
             // For information only: the findings that block the switchover have failed a check
             // above.
-            checks.add(passed("to fix", String.join("; ", readiness.told())));
+            checks.add(passed("to fix", String.join("; ", readiness.messages())));
         }
         @Nullable String unknown = to == null ? null : readiness.unknown().get(to);
         if (unknown != null) {
@@ -80,7 +80,8 @@ public record Preflight(
                     passed(
                             SwitchoverReport.UNKNOWN,
                             "%s: %s; if no standby can replicate from it, %s"
-                                    .formatted(to, unknown, unfollowed(String.valueOf(to)))));
+                                    .formatted(
+                                            to, unknown, describeNoFollower(String.valueOf(to)))));
         }
         readiness.unchecked().stream()
                 .filter(open -> open.node().equals(to))
@@ -103,7 +104,7 @@ public record Preflight(
      * Describes what happens if no standby can follow the new primary. The old primary is
      * reinstated if its quorum rule can be satisfied without the new one.
      */
-    private String unfollowed(String to) {
+    private String describeNoFollower(String to) {
         List<String> left =
                 topology.rule().voters().stream().filter(voter -> !voter.equals(to)).toList();
         return topology.rule().acknowledgedBy(left)
@@ -127,7 +128,7 @@ public record Preflight(
         }
         return hold == null
                 ? passed("hold", "none")
-                : failed("hold", hold.told() + "; run pgbaton release to end the hold");
+                : failed("hold", hold.describe() + "; run pgbaton release to end the hold");
     }
 
     private SwitchoverReport.Check primary() {
@@ -162,16 +163,16 @@ public record Preflight(
 
     private SwitchoverReport.Check rule() {
         return topology.pending() == null
-                ? passed("rule", topology.rule().names().value())
-                : failed("rule", "is being changed to " + topology.pending().names());
+                ? passed("rule", topology.rule().standbyNames().value())
+                : failed("rule", "is being changed to " + topology.pending().standbyNames());
     }
 
     /**
      * Checks that enough voters can be revoked. A node whose settings cannot be changed cannot be
      * revoked, and does not count.
      */
-    private SwitchoverReport.Check voters() {
-        SortedMap<String, String> stuck = readiness.stuck();
+    private SwitchoverReport.Check checkVoters() {
+        SortedMap<String, String> stuck = readiness.unmodifiableNodes();
         return DryCheck.check(spec, rules, evidence.without(stuck.keySet()), topology.primary())
                 .map(
                         refused -> {
@@ -183,13 +184,13 @@ public record Preflight(
     }
 
     private Optional<String> objection(String node) {
-        return Eligibility.declared(spec, topology.primary(), Mandate.PLANNED, node)
-                .after(topology.primary())
-                .votes(List.of(topology.rule()))
-                .seen(evidence)
-                .follows(spec, topology, evidence)
-                .ready(readiness)
-                .acknowledged(spec, rules)
+        return Eligibility.fromClusterFile(spec, topology.primary(), Mandate.PLANNED, node)
+                .requireNotPrimary(topology.primary())
+                .requireVoter(List.of(topology.rule()))
+                .requireSeenAsStandby(evidence)
+                .requireCaughtUp(spec, topology, evidence)
+                .requireReady(readiness)
+                .requireAnotherVoter(spec, rules)
                 .objection();
     }
 

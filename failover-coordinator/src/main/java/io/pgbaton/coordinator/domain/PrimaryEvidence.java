@@ -36,7 +36,8 @@ record PrimaryEvidence(
         SortedMap<String, Instant> refusing,
         List<String> lines) {
 
-    static PrimaryEvidence of(ClusterSpec.Failover failover, Map<String, Sighting> sightings) {
+    static PrimaryEvidence of(
+            ClusterSpec.Failover failover, Map<String, AgedObservation> sightings) {
         PrimaryEvidence all =
                 new PrimaryEvidence(
                         new TreeSet<>(),
@@ -47,7 +48,7 @@ record PrimaryEvidence(
                         new TreeMap<>(),
                         new ArrayList<>());
         for (String vantage : failover.vantages()) {
-            Sighting sighting = sightings.get(vantage);
+            AgedObservation sighting = sightings.get(vantage);
             if (sighting == null || !sighting.fresh()) {
                 all.lines.add(vantage + ": no fresh observation");
                 continue;
@@ -57,7 +58,7 @@ record PrimaryEvidence(
         return all;
     }
 
-    private void count(String vantage, Sighting sighting, ClusterSpec.Failover failover) {
+    private void count(String vantage, AgedObservation sighting, ClusterSpec.Failover failover) {
         NodeObserved seen = sighting.seen();
         Duration lasted = Duration.ofMillis(seen.outcomeAgeMillis());
         switch (seen.outcome()) {
@@ -81,7 +82,7 @@ record PrimaryEvidence(
             }
             case SILENT -> failing.add(vantage);
         }
-        if (sighting.missed() && sighting.missing().compareTo(failover.silence()) >= 0) {
+        if (sighting.missed() && sighting.missedFor().compareTo(failover.silence()) >= 0) {
             provenMissing.add(vantage);
         }
         lines.add(
@@ -93,8 +94,8 @@ record PrimaryEvidence(
                         + " probe(s) in "
                         + seen.outcomeAgeMillis()
                         + " ms"
-                        + (sighting.missing().compareTo(lasted) > 0
-                                ? ", unreachable for " + sighting.missing().toMillis() + " ms"
+                        + (sighting.missedFor().compareTo(lasted) > 0
+                                ? ", unreachable for " + sighting.missedFor().toMillis() + " ms"
                                 : ""));
     }
 }

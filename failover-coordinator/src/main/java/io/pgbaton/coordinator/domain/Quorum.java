@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,16 +21,17 @@ public final class Quorum {
      * Returns whether the revoked nodes overlap every set of voters that could have acknowledged a
      * commit.
      */
-    public static boolean enough(Collection<DurabilityRule> rules, Collection<String> revoked) {
-        return !rules.isEmpty() && rules.stream().allMatch(rule -> rule.revokedBy(revoked));
+    public static boolean hasEnoughRevoked(
+            Collection<QuorumRule> rules, Collection<String> revoked) {
+        return !rules.isEmpty() && rules.stream().allMatch(rule -> rule.enoughRevoked(revoked));
     }
 
     /**
      * Returns all quorum rules that a recovery must satisfy: those of the topology, and those of
      * every later, unsealed epoch whose candidate may have acknowledged a commit.
      */
-    public static List<DurabilityRule> rules(Topology topology, Collection<EpochRecord> epochs) {
-        List<DurabilityRule> rules = new ArrayList<>(topology.rules());
+    public static List<QuorumRule> rules(Topology topology, Collection<EpochRecord> epochs) {
+        List<QuorumRule> rules = new ArrayList<>(topology.rules());
         unsealed(topology, epochs).stream()
                 .filter(EpochRecord::mayHaveAcknowledged)
                 .map(EpochRecord::rule)

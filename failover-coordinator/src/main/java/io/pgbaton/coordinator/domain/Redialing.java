@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -56,7 +56,7 @@ public sealed interface Redialing {
     }
 
     private static Duration rest(Judgement judgement, Duration silence) {
-        return silence.multipliedBy(judgement.verdict().serves() ? LONG_REST : REST);
+        return silence.multipliedBy(judgement.verdict().servesClients() ? LONG_REST : REST);
     }
 
     /**
@@ -64,17 +64,17 @@ public sealed interface Redialing {
      * stuck ever since.
      */
     default boolean convicts(
-            Verdict verdict, Collection<DurabilityRule> rules, Duration silence, long nanos) {
-        return inVain(verdict, silence, nanos)
+            Verdict verdict, Collection<QuorumRule> rules, Duration silence, long nanos) {
+        return stillStuck(verdict, silence, nanos)
                 && this instanceof Done done
-                && Quorum.enough(rules, done.took());
+                && Quorum.hasEnoughRevoked(rules, done.took());
     }
 
     /**
      * Returns whether the primary has stayed stuck since the redial, so that it is convicted if
      * enough voters reconnected.
      */
-    default boolean inVain(Verdict verdict, Duration silence, long nanos) {
+    default boolean stillStuck(Verdict verdict, Duration silence, long nanos) {
         return verdict instanceof Verdict.Stuck(Duration lasted)
                 && this instanceof Done done
                 && done.since(nanos).compareTo(silence) >= 0

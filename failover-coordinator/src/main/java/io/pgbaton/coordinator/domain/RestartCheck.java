@@ -47,7 +47,7 @@ public record RestartCheck(
                 .flatMap(
                         node ->
                                 NextStart.LIMITS.stream()
-                                        .flatMap(limit -> tooLow(node, limit).stream()))
+                                        .flatMap(limit -> tooLowReason(node, limit).stream()))
                 .findFirst()
                 .or(this::noCandidate);
     }
@@ -75,21 +75,21 @@ public record RestartCheck(
      * compares the standby's limits with the primary's values in the WAL that the standby has
      * replayed.
      */
-    private Optional<String> tooLow(String node, String limit) {
+    private Optional<String> tooLowReason(String node, String limit) {
         String primary = topology.primary();
-        long next = of(node).next(limit);
-        long needed = of(primary).now(limit);
+        long next = of(node).nextValue(limit);
+        long needed = of(primary).currentValue(limit);
         if (node.equals(primary)) {
             return Optional.empty();
         }
         if (next < needed) {
             return Optional.of(
-                    of(primary).next(limit) <= next
-                            ? primaryFirst(limit)
+                    of(primary).nextValue(limit) <= next
+                            ? primaryFirstAdvice(limit)
                             : "%1$s would not start: its %2$s would be %3$s, and a standby needs at least the %4$s that %5$s runs with; set it to %4$s or more on %1$s, or lower it on all nodes"
                                     .formatted(node, limit, next, needed, primary));
         }
-        if (next < of(node).now(limit) && !hasReplayedPrimarysStart(node)) {
+        if (next < of(node).currentValue(limit) && !hasReplayedPrimarysStart(node)) {
             return Optional.of(
                     "%1$s may not start with %2$s = %3$s before it has replayed the WAL up to where %4$s started as the primary with that value; wait for its recovery_min_apply_delay to pass, and restart other nodes meanwhile with --node"
                             .formatted(node, limit, next, primary));
@@ -110,14 +110,16 @@ public record RestartCheck(
      * Returns the advice to restart the primary first when a limit is lowered. A switchover cannot
      * lower a limit, because the new primary also runs with the old value.
      */
-    private String primaryFirst(String limit) {
+    private String primaryFirstAdvice(String limit) {
         String primary = topology.primary();
-        long old = of(primary).now(limit);
+        long old = of(primary).currentValue(limit);
         String lowered =
                 "%s is lowered from %s to %s, and a standby cannot start with less than its primary runs with"
-                        .formatted(limit, old, of(primary).next(limit));
+                        .formatted(limit, old, of(primary).nextValue(limit));
         for (String other : NextStart.LIMITS) {
-            if (standbys().anyMatch(node -> of(node).now(other) < of(primary).next(other))) {
+            if (standbys()
+                    .anyMatch(
+                            node -> of(node).currentValue(other) < of(primary).nextValue(other))) {
                 return "%s; %s is raised, which needs the opposite order. Set %s back to %s on all nodes, run pgbaton restart, and lower it afterwards"
                         .formatted(lowered, other, limit, old);
             }
@@ -132,10 +134,11 @@ public record RestartCheck(
             return Optional.empty();
         }
         for (String limit : NextStart.LIMITS) {
-            long next = after(primary, limit);
-            if (next < of(primary).now(limit)
-                    && promotable().stream().allMatch(node -> after(node, limit) > next)) {
-                return Optional.of(primaryFirst(limit));
+            long next = valueAfterRestart(primary, limit);
+            if (next < of(primary).currentValue(limit)
+                    && promotable().stream()
+                            .allMatch(node -> valueAfterRestart(node, limit) > next)) {
+                return Optional.of(primaryFirstAdvice(limit));
             }
         }
         return Optional.of(
@@ -148,12 +151,16 @@ public record RestartCheck(
     }
 
     private boolean differs(String limit) {
-        return standbys().anyMatch(node -> after(node, limit) != after(topology.primary(), limit));
+        return standbys()
+                .anyMatch(
+                        node ->
+                                valueAfterRestart(node, limit)
+                                        != valueAfterRestart(topology.primary(), limit));
     }
 
     private String values(String limit) {
         return spec.nodes().stream()
-                .map(node -> after(node.name(), limit) + " on " + node.name())
+                .map(node -> valueAfterRestart(node.name(), limit) + " on " + node.name())
                 .collect(Collectors.joining(", ", limit + " would be ", ""));
     }
 
@@ -168,12 +175,15 @@ public record RestartCheck(
 
     private boolean isLowest(String candidate, String limit) {
         return spec.nodes().stream()
-                .allMatch(node -> after(node.name(), limit) >= after(candidate, limit));
+                .allMatch(
+                        node ->
+                                valueAfterRestart(node.name(), limit)
+                                        >= valueAfterRestart(candidate, limit));
     }
 
     /** Returns the value that a node will run with at the end of the rolling restart. */
-    private long after(String node, String limit) {
-        return stops.contains(node) ? of(node).next(limit) : of(node).now(limit);
+    private long valueAfterRestart(String node, String limit) {
+        return stops.contains(node) ? of(node).nextValue(limit) : of(node).currentValue(limit);
     }
 
     private List<String> promotable() {

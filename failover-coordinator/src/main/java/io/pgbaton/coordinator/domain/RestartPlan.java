@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
@@ -22,8 +22,8 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * @param only the single node to restart, even without a pending setting; null for all nodes
      *     with a setting that needs a restart
      */
-    public List<Stop> stops(@Nullable String only) {
-        List<Stop> stops = new ArrayList<>();
+    public List<RestartStep> stops(@Nullable String only) {
+        List<RestartStep> stops = new ArrayList<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             if (!node.name().equals(topology.primary())) {
                 add(stops, node.name(), only);
@@ -33,11 +33,11 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         return stops;
     }
 
-    private void add(List<Stop> stops, String node, @Nullable String only) {
+    private void add(List<RestartStep> stops, String node, @Nullable String only) {
         List<String> pending =
                 evidence.state(node).map(NodeState::pendingRestart).orElse(List.of());
         if (only == null ? !pending.isEmpty() : only.equals(node)) {
-            stops.add(Stop.waiting(node, node.equals(topology.primary()), pending));
+            stops.add(RestartStep.waiting(node, node.equals(topology.primary()), pending));
         }
     }
 
@@ -45,19 +45,20 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * Returns why no node may be stopped now (a standby is out of sync, or the quorum rule is
      * changing), or empty if one may be.
      */
-    public Optional<String> notWhole() {
+    public Optional<String> reasonToWait() {
         if (topology.pending() != null) {
-            return Optional.of("the quorum rule is being changed to " + topology.pending().names());
+            return Optional.of(
+                    "the quorum rule is being changed to " + topology.pending().standbyNames());
         }
         return spec.nodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(topology.primary()))
-                .flatMap(node -> notInSync(node).stream())
+                .flatMap(node -> notInSyncReason(node).stream())
                 .findFirst();
     }
 
     /** Returns why a standby is not in sync with the primary, or empty if it is. */
-    public Optional<String> notInSync(String node) {
+    public Optional<String> notInSyncReason(String node) {
         NodeState state = evidence.state(node).orElse(null);
         if (state == null) {
             return Optional.of(node + " is unreachable");
@@ -89,7 +90,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * Returns why a non-promotable standby must not be restarted, or empty if it may be. A restart
      * resumes paused replay, and the pause may be protecting data.
      */
-    public Optional<String> wouldResume(String node) {
+    public Optional<String> restartObjection(String node) {
         return evidence.state(node)
                 .filter(state -> state.replayPaused() && !spec.nodeOrThrow(node).promotable())
                 .map(
@@ -102,14 +103,14 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * Returns why a restarted node is not yet in sync or still has its settings pending, or empty
      * if its restart is complete.
      */
-    public Optional<String> notBack(Stop stop) {
+    public Optional<String> incompleteReason(RestartStep stop) {
         List<String> left =
                 new ArrayList<>(
                         evidence.state(stop.node())
                                 .map(NodeState::pendingRestart)
                                 .orElse(List.of()));
         left.retainAll(stop.pending());
-        Optional<String> out = notInSync(stop.node());
+        Optional<String> out = notInSyncReason(stop.node());
         return out.isEmpty() && !left.isEmpty()
                 ? Optional.of(stop.node() + " still has a pending restart for " + left)
                 : out;

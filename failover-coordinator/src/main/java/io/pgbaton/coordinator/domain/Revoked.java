@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.WalPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Revoked(
         String node,
-        Position position,
+        WalPosition position,
         Lsn replayed,
         @Nullable String restoreCommand,
         String systemIdentifier,
@@ -34,10 +34,10 @@ public record Revoked(
      * that was cut off at the end of a segment: the server would then continue with the next
      * segment and miss the timeline switch [T14].
      */
-    public Position followable() {
+    public WalPosition comparablePosition() {
         boolean torn = position.end().compareTo(replayed) > 0;
         return torn && position.end().bytes() % SEGMENT != 0
-                ? new Position(position.marker(), position.history(), replayed)
+                ? new WalPosition(position.marker(), position.history(), replayed)
                 : position;
     }
 }

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Collection;
@@ -35,14 +35,14 @@ import java.util.function.Predicate;
 public final class RulePlan {
 
     private final ClusterSpec spec;
-    private final DurabilityRule rule;
+    private final QuorumRule rule;
     private final Set<String> streaming;
     private final Set<String> leftOut;
     private final SortedSet<String> kept;
 
     private RulePlan(
             ClusterSpec spec,
-            DurabilityRule rule,
+            QuorumRule rule,
             Set<String> streaming,
             Set<String> gone,
             Set<String> delayed) {
@@ -51,7 +51,7 @@ public final class RulePlan {
         this.streaming = streaming;
         SortedSet<String> prompt = new TreeSet<>(rule.voters());
         prompt.addAll(streaming);
-        prompt.removeIf(v -> !declared(v) || gone.contains(v) || delayed.contains(v));
+        prompt.removeIf(v -> !mayBeVoter(v) || gone.contains(v) || delayed.contains(v));
         int asked = Math.max(1, spec.durability().synchronousStandbys());
         this.leftOut = prompt.size() >= asked ? delayed : Set.of();
         this.kept = filtered(rule.voters(), v -> wanted(v) && !gone.contains(v));
@@ -66,24 +66,24 @@ public final class RulePlan {
      * @param delayed the standbys that deliberately apply WAL with a delay
      * @return the next rule, or empty if the current one needs no change
      */
-    public static Optional<DurabilityRule> next(
+    public static Optional<QuorumRule> next(
             ClusterSpec spec,
             Topology topology,
             Set<String> streaming,
             Set<String> gone,
             Set<String> delayed) {
-        DurabilityRule rule = topology.rule();
-        DurabilityRule pending = topology.pending();
+        QuorumRule rule = topology.rule();
+        QuorumRule pending = topology.pending();
         if (pending != null) {
             boolean takenBack =
                     !pending.acknowledgedBy(streaming) && rule.acknowledgedBy(streaming);
             return Optional.of(takenBack ? rule : pending);
         }
-        DurabilityRule next = new RulePlan(spec, rule, streaming, gone, delayed).step();
+        QuorumRule next = new RulePlan(spec, rule, streaming, gone, delayed).step();
         return next.equals(rule) ? Optional.empty() : Optional.of(next);
     }
 
-    private DurabilityRule step() {
+    private QuorumRule step() {
         SortedSet<String> grown = new TreeSet<>(rule.voters());
         streaming.stream().filter(this::wanted).forEach(grown::add);
         if (!grown.equals(rule.voters())) {
@@ -112,17 +112,17 @@ public final class RulePlan {
     }
 
     private boolean wanted(String node) {
-        return declared(node) && !leftOut.contains(node);
+        return mayBeVoter(node) && !leftOut.contains(node);
     }
 
     /** Returns whether the cluster file allows a node to be a voter. */
-    private boolean declared(String node) {
+    private boolean mayBeVoter(String node) {
         return !node.equals(rule.primary())
                 && spec.node(node).filter(ClusterSpec.Node::promotable).isPresent();
     }
 
-    private DurabilityRule with(SortedSet<String> voters, int n) {
-        return new DurabilityRule(rule.epoch(), rule.primary(), voters, n);
+    private QuorumRule with(SortedSet<String> voters, int n) {
+        return new QuorumRule(rule.epoch(), rule.primary(), voters, n);
     }
 
     private static SortedSet<String> filtered(Collection<String> nodes, Predicate<String> kept) {
@@ -135,11 +135,11 @@ public final class RulePlan {
      * Describes a change of the quorum rule for operators: the new rule, the added and dropped
      * voters, and any change of n.
      */
-    public static String told(DurabilityRule before, DurabilityRule after) {
+    public static String describeChange(QuorumRule before, QuorumRule after) {
         Set<String> added = filtered(after.voters(), v -> !before.voters().contains(v));
         Set<String> dropped = filtered(before.voters(), v -> !after.voters().contains(v));
         StringBuilder text = new StringBuilder("quorum rule changed to ");
-        text.append(after.synchronous() ? after.names() : "n = 0 of " + after.voters());
+        text.append(after.synchronous() ? after.standbyNames() : "n = 0 of " + after.voters());
         if (!added.isEmpty()) {
             text.append(": added ").append(String.join(", ", added));
         }

@@ -16,7 +16,7 @@ record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence) {
 
     /** Returns the evidence that a node is still alive, or empty if there is none. */
     Optional<String> of(String node) {
-        for (Map.Entry<String, Sighting> sight : evidence.of(node).entrySet()) {
+        for (Map.Entry<String, AgedObservation> sight : evidence.of(node).entrySet()) {
             if (sight.getValue().fresh() && !sight.getValue().missed()) {
                 return Optional.of(node + " still responds to vantage " + sight.getKey());
             }

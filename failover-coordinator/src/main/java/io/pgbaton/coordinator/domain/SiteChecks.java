@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.SiteNote;
-import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param pools the monitors' recent observations of this site's pools, by name
  */
 public record SiteChecks(
-        SiteSight sight,
+        SiteSnapshot sight,
         Topology topology,
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
@@ -48,7 +48,7 @@ public record SiteChecks(
      *
      * @param restart why pgbaton cannot restart a node, or empty if it can
      */
-    public List<Check> giving(
+    public List<Check> forActiveSite(
             SiteNote.Request request, Judgement judgement, Optional<String> restart) {
         List<Check> checks = new ArrayList<>();
         checks.add(
@@ -60,11 +60,11 @@ public record SiteChecks(
                                         topology.primary(),
                                         judgement.verdict().label(),
                                         judgement.reason())));
-        checks.add(held());
+        checks.add(checkHold());
         if (topology.pending() != null) {
             checks.add(new Check("rule", false, "is being changed; try again"));
         }
-        if (!request.nodes().equals(declared(sight.spec()))) {
+        if (!request.nodes().equals(declaredNodes(sight.spec()))) {
             checks.add(
                     new Check(
                             "files",
@@ -80,7 +80,7 @@ public record SiteChecks(
                                         topology.primary()
                                                 + " will be stopped by restart.command, and become a standby")));
         List<String> unheard =
-                sight.spec().farNodes().stream()
+                sight.spec().remoteNodes().stream()
                         .map(ClusterSpec.Node::name)
                         .filter(node -> sight.of(node).isEmpty())
                         .toList();
@@ -101,10 +101,11 @@ public record SiteChecks(
      *
      * @param parts the findings about pgbaton's own components at that site
      */
-    public List<Check> taking(Readiness readiness, List<Finding> parts) {
+    public List<Check> forStandbySite(Readiness readiness, List<Finding> parts) {
         List<Check> checks = new ArrayList<>();
-        checks.add(held());
-        Optional<NodeLook> primary = sight.of(topology.primary()).filter(NodeLook::takesWrites);
+        checks.add(checkHold());
+        Optional<SiteNodeState> primary =
+                sight.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
         if (primary.isEmpty()) {
             checks.add(
                     new Check(
@@ -120,7 +121,7 @@ public record SiteChecks(
                             .or(
                                     () ->
                                             node.promotable()
-                                                    ? readiness.against(node.name())
+                                                    ? readiness.promotionBlockers(node.name())
                                                     : Optional.empty());
             checks.add(
                     new Check(
@@ -138,8 +139,8 @@ public record SiteChecks(
                             !(finding.critical() && finding.kind() == Finding.Kind.MONITOR_MISSING),
                             finding.text()));
         }
-        if (!readiness.told().isEmpty()) {
-            checks.add(new Check("to fix", true, String.join("; ", readiness.told())));
+        if (!readiness.messages().isEmpty()) {
+            checks.add(new Check("to fix", true, String.join("; ", readiness.messages())));
         }
         readiness
                 .unknown()
@@ -154,8 +155,8 @@ public record SiteChecks(
         return checks;
     }
 
-    private Optional<String> objection(ClusterSpec.Node node, NodeLook primary) {
-        NodeLook look = sight.of(node.name()).orElse(null);
+    private Optional<String> objection(ClusterSpec.Node node, SiteNodeState primary) {
+        SiteNodeState look = sight.of(node.name()).orElse(null);
         if (look == null) {
             return Optional.of(
                     "does not respond; start it, or remove it from the cluster file at both sites");
@@ -183,26 +184,26 @@ public record SiteChecks(
     }
 
     /** Runs the checks for a forced takeover, which does not wait for the other site. */
-    public List<Check> forced(SiteTake.Force force) {
-        boolean servedLast = !sight.spec().isFar(topology.primary());
+    public List<Check> forForcedTakeover(SiteActivationRequest.Force force) {
+        boolean servedLast = !sight.spec().isRemote(topology.primary());
         return List.of(
-                held(),
+                checkHold(),
                 otherSite(force),
                 servedLast ? ownNodes() : candidates(),
                 new Check(
-                        SiteTake.LOST,
+                        SiteActivationRequest.LOST,
                         true,
                         servedLast
                                 ? "any commits that site %s has acknowledged, if it was active in the meantime; they are saved at that site"
                                         .formatted(sight.sites().other())
-                                : lost()));
+                                : describeDataLoss()));
     }
 
     /**
      * Describes the data loss of a forced failover to this site, as far as it can be determined
      * here.
      */
-    private String lost() {
+    private String describeDataLoss() {
         return sight.candidates().keySet().stream()
                 .flatMap(node -> sight.completeUntil(node, topology).stream())
                 .max(Comparator.naturalOrder())
@@ -217,11 +218,11 @@ public record SiteChecks(
                                 + sight.sites().other());
     }
 
-    private Check otherSite(SiteTake.Force force) {
+    private Check otherSite(SiteActivationRequest.Force force) {
         String name = "site " + sight.sites().other();
         List<String> writing =
-                sight.far().entrySet().stream()
-                        .filter(node -> node.getValue().takesWrites())
+                sight.remoteNodes().entrySet().stream()
+                        .filter(node -> node.getValue().acceptsWrites())
                         .map(Map.Entry::getKey)
                         .toList();
         if (!writing.isEmpty()) {
@@ -232,7 +233,7 @@ public record SiteChecks(
                             + " is running and accepts writes; omit --force, or stop it first");
         }
         String silent =
-                sight.spec().farNodes().stream()
+                sight.spec().remoteNodes().stream()
                         .map(ClusterSpec.Node::name)
                         .filter(
                                 node ->
@@ -258,8 +259,8 @@ public record SiteChecks(
     private Check ownNodes() {
         return new Check(
                 "nodes",
-                !sight.home().isEmpty(),
-                sight.home().isEmpty()
+                !sight.localNodes().isEmpty(),
+                sight.localNodes().isEmpty()
                         ? "no node of this site responds; start them"
                         : "this site continues with the data that it has");
     }
@@ -296,7 +297,7 @@ public record SiteChecks(
      * Checks the hold. An operator's hold must be released first; pgbaton's own holds block only
      * automatic failovers.
      */
-    private Check held() {
+    private Check checkHold() {
         boolean persons = hold != null && hold.kind() == Hold.Kind.OPERATOR;
         return new Check(
                 "hold",
@@ -305,20 +306,20 @@ public record SiteChecks(
                         + sight.sites().here()
                         + ": "
                         + (hold != null && persons
-                                ? hold.told() + "; run pgbaton release at that site"
+                                ? hold.describe() + "; run pgbaton release at that site"
                                 : "none"));
     }
 
     /**
      * Returns the list on which both sites must agree: every node and the site that it belongs to.
      */
-    public static List<String> declared(ClusterSpec spec) {
+    public static List<String> declaredNodes(ClusterSpec spec) {
         Sites sites = Objects.requireNonNull(spec.sites());
         return spec.allNodes().stream()
                 .map(
                         node ->
                                 node.name()
-                                        + (spec.isFar(node.name())
+                                        + (spec.isRemote(node.name())
                                                         == sites.here().equals(sites.first())
                                                 ? " at the second"
                                                 : " at the first"))

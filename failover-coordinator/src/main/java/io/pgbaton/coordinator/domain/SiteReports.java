@@ -28,7 +28,7 @@ public final class SiteReports {
      *     it had then
      */
     public static SiteReport of(
-            SiteSight sight,
+            SiteSnapshot sight,
             SiteReport.Role role,
             Topology topology,
             List<String> lost,
@@ -40,14 +40,14 @@ public final class SiteReports {
         for (ClusterSpec.Node node : sight.spec().allNodes()) {
             String name = node.name();
             Optional<Instant> until = sight.completeUntil(name, topology);
-            boolean far = sight.spec().isFar(name);
+            boolean far = sight.spec().isRemote(name);
             lines.add(
                     new SiteReport.NodeLine(
                             name,
                             far ? sites.other() : sites.here(),
                             state(sight, name, topology),
                             until.orElse(null)));
-            if (node.promotable() && far != sight.spec().isFar(topology.primary())) {
+            if (node.promotable() && far != sight.spec().isRemote(topology.primary())) {
                 until.ifPresent(complete::add);
             }
         }
@@ -58,31 +58,32 @@ public final class SiteReports {
                 sites.here(),
                 sites.other(),
                 role,
-                !sight.far().isEmpty(),
+                !sight.remoteNodes().isEmpty(),
                 complete.isEmpty() ? known : Collections.max(complete),
                 lines,
                 lost);
     }
 
-    private static State state(SiteSight sight, String node, Topology topology) {
-        NodeLook look = sight.of(node).orElse(null);
+    private static State state(SiteSnapshot sight, String node, Topology topology) {
+        SiteNodeState look = sight.of(node).orElse(null);
         if (look == null) {
             return sight.refusing().contains(node) ? State.DOWN : State.SILENT;
         }
         if (look.standby()) {
             return look.follows(topology.epoch(), node) ? State.REPLICATING : State.NOT_REPLICATING;
         }
-        return look.takesWrites() ? State.WRITABLE : State.NOT_WRITABLE;
+        return look.acceptsWrites() ? State.WRITABLE : State.NOT_WRITABLE;
     }
 
     /**
      * Describes each promotable node of the standby site whose replication lag exceeds {@code
      * sites.maxLag} or is unknown.
      */
-    public static List<String> behind(SiteReport report, ClusterSpec spec, Topology topology) {
+    public static List<String> describeLaggingNodes(
+            SiteReport report, ClusterSpec spec, Topology topology) {
         Instant oldest = report.at().minus(Objects.requireNonNull(spec.sites()).maxLag());
         return report.nodes().stream()
-                .filter(line -> spec.isFar(line.node()) != spec.isFar(topology.primary()))
+                .filter(line -> spec.isRemote(line.node()) != spec.isRemote(topology.primary()))
                 .filter(line -> spec.nodeOrThrow(line.node()).promotable())
                 .filter(
                         line ->
@@ -108,7 +109,7 @@ public final class SiteReports {
      * Describes the diverged data that nodes saved when they rejoined, and that no operator has
      * acknowledged yet.
      */
-    public static List<String> lost(Collection<Rejoin> rejoins) {
+    public static List<String> describeDivergedData(Collection<Rejoin> rejoins) {
         return rejoins.stream()
                 .filter(rejoin -> rejoin.kept() != null)
                 .map(

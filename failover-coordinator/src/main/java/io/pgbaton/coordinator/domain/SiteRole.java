@@ -21,60 +21,62 @@ import org.jspecify.annotations.Nullable;
  *     two-site cluster
  */
 public record SiteRole(
-        SiteSight sight,
+        SiteSnapshot sight,
         @Nullable Topology topology,
         @Nullable Journal open,
         Epoch onRecord,
         @Nullable SiteRecord record) {
     /** Returns this site's current role. */
     public SiteReport.Role role() {
-        if (theirs().compareTo(ours()) > 0) {
-            return topology == null || leads() ? SiteReport.Role.REPLACED : SiteReport.Role.FOLLOWS;
+        if (otherSiteEpoch().compareTo(ownEpoch()) > 0) {
+            return topology == null || isRecordedAsActive()
+                    ? SiteReport.Role.REPLACED
+                    : SiteReport.Role.FOLLOWS;
         }
         if (topology == null) {
             return SiteReport.Role.SERVES;
         }
-        if (!leads()) {
+        if (!isRecordedAsActive()) {
             // A promise to an epoch of this site that etcd knows is only an attempt to take over. A
             // promise to an unknown one shows that etcd has lost data, which is reported as at any
             // active site.
-            return ours().compareTo(onRecord) > 0
+            return ownEpoch().compareTo(onRecord) > 0
                     ? SiteReport.Role.SERVES
                     : SiteReport.Role.FOLLOWS;
         }
-        if (open != null && open.gives()) {
+        if (open != null && open.handingOverSite()) {
             return SiteReport.Role.GIVES;
         }
         return confirmed() ? SiteReport.Role.SERVES : SiteReport.Role.WAITS;
     }
 
     /** Returns the newest epoch that the other site is known to have begun. */
-    public Epoch theirs() {
+    public Epoch otherSiteEpoch() {
         Sites sites = sight.sites();
         return Collections.max(
                 List.of(
                         sight.newest(epoch -> !sites.owns(epoch)),
                         record == null ? Epoch.NONE : record.replacedIn(),
-                        topology != null && sight.spec().isFar(topology.primary())
+                        topology != null && sight.spec().isRemote(topology.primary())
                                 ? topology.epoch()
                                 : Epoch.NONE));
     }
 
     /** Returns the newest epoch in which this site was active, or tried to become active. */
-    public Epoch ours() {
+    public Epoch ownEpoch() {
         return Collections.max(
                 List.of(
                         sight.newest(sight.sites()::owns),
-                        open != null && !open.awaits() ? open.epoch() : Epoch.NONE,
-                        topology != null && !sight.spec().isFar(topology.primary())
+                        open != null && !open.awaitingBaton() ? open.epoch() : Epoch.NONE,
+                        topology != null && !sight.spec().isRemote(topology.primary())
                                 ? topology.epoch()
                                 : Epoch.NONE));
     }
 
     /** Returns whether this site's etcd records the site as active, or as becoming active. */
-    private boolean leads() {
-        return (open != null && !open.awaits())
-                || (topology != null && !sight.spec().isFar(topology.primary()));
+    private boolean isRecordedAsActive() {
+        return (open != null && !open.awaitingBaton())
+                || (topology != null && !sight.spec().isRemote(topology.primary()));
     }
 
     /**
@@ -83,7 +85,7 @@ public record SiteRole(
      */
     private boolean confirmed() {
         if (record == null
-                || sight.home().entrySet().stream()
+                || sight.localNodes().entrySet().stream()
                         .anyMatch(
                                 node ->
                                         record.isWitness(
@@ -91,7 +93,7 @@ public record SiteRole(
             return true;
         }
         return sight.unasked().isEmpty()
-                && (!sight.far().isEmpty()
+                && (!sight.remoteNodes().isEmpty()
                         || sight.sites().afterOutage() == Sites.AfterOutage.SERVE);
     }
 }

@@ -46,7 +46,7 @@ public final class StreamingStandbys {
      * repointed. A standby whose walreceiver status the monitor may not read is excluded, because
      * it may be following.
      */
-    public static boolean astray(NodeState state) {
+    public static boolean needsRepointing(NodeState state) {
         NodeState.Receiver receiver = state.receiver();
         return state.inRecovery()
                 && (receiver == null || !receiver.status().equals(NodeState.HIDDEN));

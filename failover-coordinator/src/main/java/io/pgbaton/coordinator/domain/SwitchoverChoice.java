@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Collection;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class SwitchoverChoice {
             Epoch epoch,
             String wanted,
             Lsn flushed,
-            Collection<DurabilityRule> rules,
+            Collection<QuorumRule> rules,
             int nInForce,
             Collection<Revoked> revoked) {
         CandidateChoice.Outcome outcome =

@@ -22,7 +22,8 @@ public final class UnknownPromises {
      * @param newest the highest promise that can have been made to a decider of this etcd
      * @return the promise of each node that has a higher one
      */
-    public SortedMap<String, Promise> above(Promise newest, ClusterSpec spec, Evidence evidence) {
+    public SortedMap<String, Promise> recordAndFindUnknown(
+            Promise newest, ClusterSpec spec, Evidence evidence) {
         for (ClusterSpec.Node node : spec.nodes()) {
             evidence.state(node.name())
                     .map(state -> Promise.parse(state.promised()))

@@ -101,7 +101,7 @@ public sealed interface Verdict {
      * Returns whether the primary is serving clients, so that routine maintenance of the cluster
      * continues.
      */
-    default boolean serves() {
+    default boolean servesClients() {
         return switch (this) {
             case Healthy h -> true;
             case DiskFull d -> true;

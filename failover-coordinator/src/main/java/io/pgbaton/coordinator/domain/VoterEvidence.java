@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -42,7 +42,7 @@ record VoterEvidence(
         SortedSet<String> vouching = new TreeSet<>();
         SortedSet<String> unread = new TreeSet<>();
         List<String> lines = new ArrayList<>();
-        List<DurabilityRule> rules = topology.rules();
+        List<QuorumRule> rules = topology.rules();
         for (String voter : topology.voters()) {
             Optional<NodeState> state = evidence.state(voter);
             if (state.isEmpty()) {
@@ -61,7 +61,7 @@ record VoterEvidence(
                 lines.add(voter + ": streaming");
             } else {
                 // An address that is not in the cluster file may be another name of the primary.
-                Optional<String> other = declared(spec, receiver);
+                Optional<String> other = upstreamNode(spec, receiver);
                 other.ifPresent(o -> cutOff.add(voter));
                 lines.add(
                         voter
@@ -71,7 +71,7 @@ record VoterEvidence(
                                 + topology.primary());
             }
         }
-        boolean starved = rules.stream().allMatch(rule -> rule.starvedBy(cutOff));
+        boolean starved = rules.stream().allMatch(rule -> rule.cannotAcknowledgeWithout(cutOff));
         return new VoterEvidence(cutOff, vouching, unread, starved, lines);
     }
 
@@ -79,10 +79,12 @@ record VoterEvidence(
      * Returns whether the voters with an unreadable status are decisive: if they were cut off, too
      * few voters would be left to acknowledge a commit.
      */
-    boolean blind(Topology topology) {
+    boolean hasDecisiveUnreadable(Topology topology) {
         SortedSet<String> silent = new TreeSet<>(cutOff);
         silent.addAll(unread);
-        return !starved && topology.rules().stream().allMatch(rule -> rule.starvedBy(silent));
+        return !starved
+                && topology.rules().stream()
+                        .allMatch(rule -> rule.cannotAcknowledgeWithout(silent));
     }
 
     boolean anyVouching() {
@@ -106,7 +108,7 @@ record VoterEvidence(
     private static boolean fromPrimary(
             ClusterSpec spec, Topology topology, String voter, NodeState.Receiver receiver) {
         return SlotNames.of(topology.epoch(), voter).equals(receiver.slot())
-                || declared(spec, receiver).filter(topology.primary()::equals).isPresent();
+                || upstreamNode(spec, receiver).filter(topology.primary()::equals).isPresent();
     }
 
     private static String sender(NodeState.Receiver receiver) {
@@ -116,7 +118,7 @@ record VoterEvidence(
     }
 
     /** Returns the node in the cluster file whose address this walreceiver streams from. */
-    private static Optional<String> declared(ClusterSpec spec, NodeState.Receiver receiver) {
+    private static Optional<String> upstreamNode(ClusterSpec spec, NodeState.Receiver receiver) {
         return spec.nodes().stream()
                 .filter(node -> node.host().equals(receiver.senderHost()))
                 .filter(node -> node.port() == receiver.senderPort())

@@ -5,7 +5,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;
@@ -29,14 +29,14 @@ public final class DuplicateStandbys {
     private static final Duration ALERT_AFTER = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final Since since;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
     public DuplicateStandbys(RecoveryContext context, LongSupplier nanos) {
         this.context = context;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /** Checks the WAL senders of a primary that is serving. */
@@ -50,8 +50,8 @@ public final class DuplicateStandbys {
             boolean duplicated =
                     topology.voters().contains(name) && duplicated(name, primary, evidence);
             Alert alert = Alert.ofNode(context, name, ALERT);
-            if (since.lasts(name, duplicated ? ALERT : null).compareTo(ALERT_AFTER) >= 0) {
-                alert.open(
+            if (since.track(name, duplicated ? ALERT : null).compareTo(ALERT_AFTER) >= 0) {
+                alert.raise(
                         Severity.CRITICAL,
                         "a server other than %s streams from %s with application_name %s. Its acknowledgements count as those of %s, so a failover can lose commits. Find it in pg_stat_replication, and stop it or change its application_name"
                                 .formatted(name, topology.primary(), name, name));

@@ -8,9 +8,9 @@ import io.pgbaton.cluster.domain.StartToken;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterSnapshot;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.identity.IdentityResult;
@@ -34,12 +34,12 @@ final class IdentityRecords {
 
     private final Store store;
     private final String cluster;
-    private final Fence fence;
+    private final LeaderGuard fence;
     private final Clock clock;
     private final Key<Identities> key;
     private final ReentrantLock oneWriter = new ReentrantLock();
 
-    IdentityRecords(Store store, String cluster, Fence fence, Clock clock) {
+    IdentityRecords(Store store, String cluster, LeaderGuard fence, Clock clock) {
         this.store = store;
         this.cluster = cluster;
         this.fence = fence;
@@ -55,7 +55,7 @@ final class IdentityRecords {
     void reconcile() {
         write(
                 keys -> {
-                    ClusterSpec spec = keys.declared().readable().orElse(null);
+                    ClusterSpec spec = keys.declaredFile().readIfParsable().orElse(null);
                     if (spec == null || keys.get(Key.topology(cluster)).isEmpty()) {
                         return List.of();
                     }
@@ -81,7 +81,7 @@ final class IdentityRecords {
     private List<Change<?>> withoutRemovedNodes(ClusterSnapshot keys, KnownServers known) {
         Identities kept =
                 known.identities()
-                        .of(
+                        .restrictedTo(
                                 known.declared().allNodes().stream()
                                         .map(ClusterSpec.Node::name)
                                         .toList());
@@ -164,7 +164,7 @@ final class IdentityRecords {
                                     Change.put(
                                             key,
                                             keys.get(key),
-                                            stored.with(node, known.rejecting(server))));
+                                            stored.with(node, known.withRejected(server))));
                 });
     }
 
@@ -175,7 +175,8 @@ final class IdentityRecords {
      * @param address the IP address, or null to remove the route
      * @return whether the route was recorded
      */
-    boolean route(KnownServers basis, String source, String target, @Nullable String address) {
+    boolean recordRoute(
+            KnownServers basis, String source, String target, @Nullable String address) {
         boolean written =
                 write(
                         keys -> {

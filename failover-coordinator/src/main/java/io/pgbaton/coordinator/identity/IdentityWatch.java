@@ -8,16 +8,16 @@ import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.identity.Identification;
 import io.pgbaton.operations.identity.IdentityResult;
@@ -60,8 +60,8 @@ public final class IdentityWatch implements AutoCloseable {
 
     private final DeciderContext decider;
     private final IdentityRecords records;
-    private final Since since;
-    private final Chores chores = new Chores();
+    private final Timers since;
+    private final BackgroundTasks chores = new BackgroundTasks();
 
     /**
      * The declared address and recorded identity that the latest check of each node used. A node
@@ -77,11 +77,11 @@ public final class IdentityWatch implements AutoCloseable {
      * @param decider the decider's context, whose dialer must connect without identifying servers
      * @param nanos a monotonic clock
      */
-    public IdentityWatch(DeciderContext decider, Fence fence, LongSupplier nanos) {
+    public IdentityWatch(DeciderContext decider, LeaderGuard fence, LongSupplier nanos) {
         this.decider = decider;
         this.records =
                 new IdentityRecords(decider.store(), decider.cluster(), fence, decider.clock());
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     /** Starts the identity checks that are due, without waiting for them. */
-    public void round(ClusterView view, RecoveryContext context) {
+    public void startDueChecks(ClusterView view, RecoveryContext context) {
         if (context.spec().engine() != ClusterSpec.Engine.STREAMING || view.topology() == null) {
             return;
         }
@@ -109,14 +109,14 @@ public final class IdentityWatch implements AutoCloseable {
         if (known == null
                 || known.identities().nodes().keySet().stream()
                         .anyMatch(node -> known.declared().node(node).isEmpty())) {
-            chores.later(RECONCILE, RETRY, records::reconcile);
+            chores.runInBackground(RECONCILE, RETRY, records::reconcile);
         }
         if (known == null) {
             return;
         }
         for (ClusterSpec.Node node : known.declared().allNodes()) {
             if (!basis(known, node).equals(checked.get(node.name())) || since.isDue(node.name())) {
-                chores.later(
+                chores.runInBackground(
                         node.name(),
                         MINIMUM_GAP,
                         () -> check(known, node, view.recovering(), context));
@@ -190,8 +190,8 @@ public final class IdentityWatch implements AutoCloseable {
         ServerInstance recorded = known.server(node.name());
         return recorded != null
                 && !recorded.peer().equals(facts.instance().peer())
-                && !ServerAddress.literal(node.host())
-                && !HostResolver.shared().known(node.host()).contains(recorded.peer());
+                && !ServerAddress.isIpLiteral(node.host())
+                && !HostResolver.shared().cachedAddresses(node.host()).contains(recorded.peer());
     }
 
     private static String rejected(
@@ -215,13 +215,14 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     private void raise(Alert alert, Severity severity, String text) {
-        if (since.lasts(alert.subject(), ALERT).compareTo(ALERT_AFTER) >= 0 && chores.wanted()) {
-            alert.open(severity, text);
+        if (since.track(alert.subject(), ALERT).compareTo(ALERT_AFTER) >= 0
+                && chores.shouldContinue()) {
+            alert.raise(severity, text);
         }
     }
 
     private void resolve(Alert alert) {
-        since.lasts(alert.subject(), null);
+        since.track(alert.subject(), null);
         alert.clear();
     }
 

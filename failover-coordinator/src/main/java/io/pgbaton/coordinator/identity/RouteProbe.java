@@ -29,10 +29,12 @@ record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String tar
 
     @Override
     public RouteChoice.@Nullable Answer locate(@Nullable String address) throws NodeException {
-        Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
+        Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(spec.nodeOrThrow(source).address(), login, TIMEOUT)) {
             session.query(LIMIT, TIMEOUT);
-            return locate(session, Conninfo.at(Conninfo.login(spec, target), address));
+            return locate(
+                    session,
+                    Conninfo.withHostaddr(Conninfo.forReplicationLogin(spec, target), address));
         }
     }
 

@@ -10,8 +10,8 @@ import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.coordinator.context.Chores;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.context.BackgroundTasks;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.HostaddrUpdate;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
@@ -39,8 +39,8 @@ public final class RouteWatch implements AutoCloseable {
     private final IdentityRecords records;
     private final NodeDialer dialer;
     private final long token;
-    private final Since since;
-    private final Chores chores = new Chores();
+    private final Timers since;
+    private final BackgroundTasks chores = new BackgroundTasks();
     private final HostaddrUpdate update = new HostaddrUpdate();
     private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
     private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
@@ -64,25 +64,25 @@ public final class RouteWatch implements AutoCloseable {
         this.records = records;
         this.dialer = dialer;
         this.token = token;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /** Starts the route tests that are due, without waiting for them. */
-    public void round(ClusterView view, RecoveryContext context) {
+    public void startDueTests(ClusterView view, RecoveryContext context) {
         KnownServers known = view.servers();
         if (known == null) {
             return;
         }
         List<ClusterSpec.Node> nodes = context.spec().allNodes();
         for (ClusterSpec.Node target : nodes) {
-            if (ServerAddress.literal(target.host())) {
+            if (ServerAddress.isIpLiteral(target.host())) {
                 continue;
             }
             for (ClusterSpec.Node source : nodes) {
                 Pair pair = new Pair(source.name(), target.name());
                 Basis basis = basis(known, pair, target.host());
                 if (basis != null && (!basis.equals(attempted.get(pair)) || since.isDue(pair))) {
-                    chores.later(
+                    chores.runInBackground(
                             "route " + pair,
                             MINIMUM_GAP,
                             () -> check(view, known, pair, basis, context));
@@ -97,7 +97,8 @@ public final class RouteWatch implements AutoCloseable {
         if (source == null || target == null || pair.source().equals(pair.target())) {
             return null;
         }
-        return new Basis(source, target, host, Set.copyOf(HostResolver.shared().known(host)));
+        return new Basis(
+                source, target, host, Set.copyOf(HostResolver.shared().cachedAddresses(host)));
     }
 
     private void check(
@@ -116,7 +117,7 @@ public final class RouteWatch implements AutoCloseable {
             String route = route(pair, basis, current, context.spec());
             boolean recorded =
                     Objects.equals(route, current)
-                            || records.route(known, pair.source(), pair.target(), route);
+                            || records.recordRoute(known, pair.source(), pair.target(), route);
             if (recorded && apply(view, known.topology(), pair, route, context) && route != null) {
                 retries.remove(pair);
                 since.postpone(pair, ROUTINE);
@@ -139,12 +140,12 @@ public final class RouteWatch implements AutoCloseable {
             @Nullable String route,
             RecoveryContext context)
             throws NodeException {
-        if (view.unsettled()) {
+        if (view.lacksStablePrimary()) {
             return false;
         }
         return !pair.target().equals(topology.primary())
                 || update.apply(
-                        context.dialling(dialer).access(new Promise(topology.epoch(), token)),
+                        context.withDialer(dialer).access(new Promise(topology.epoch(), token)),
                         pair.source(),
                         topology,
                         route);

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.journal;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
@@ -42,7 +42,7 @@ final class EpochRecords {
     /**
      * @param own returns the first epoch above a given one that this site's deciders may begin
      */
-    void owning(UnaryOperator<Epoch> own) {
+    void setEpochAllocator(UnaryOperator<Epoch> own) {
         after = own;
     }
 
@@ -61,8 +61,8 @@ final class EpochRecords {
      * Returns the change that records an open journal's epoch as abandoned, because no decider will
      * continue it.
      */
-    Change<EpochRecord> left(Journal open) {
-        return change(open.left(), EpochRecord.Outcome.ABANDONED);
+    Change<EpochRecord> abandoned(Journal open) {
+        return change(open.abandonedFromAnyPhase(), EpochRecord.Outcome.ABANDONED);
     }
 
     /** Returns the change that updates an epoch's record from its journal. */
@@ -80,8 +80,8 @@ final class EpochRecords {
             Journal journal, EpochRecord.Outcome outcome, Collection<String> toReclone) {
         Key<EpochRecord> key = Key.epoch(cluster, journal.epoch());
         EpochRecord known = keys.value(key).orElse(null);
-        DurabilityRule before = known == null ? null : known.rule();
-        DurabilityRule rule = journal.candidate() == null ? before : journal.candidate().rule();
+        QuorumRule before = known == null ? null : known.rule();
+        QuorumRule rule = journal.candidate() == null ? before : journal.candidate().rule();
         Journal ended = journal.phase().terminal() ? journal : null;
         EpochRecord record =
                 new EpochRecord(
@@ -90,6 +90,6 @@ final class EpochRecords {
                         rule,
                         ended,
                         known == null ? List.of() : known.toReclone());
-        return keys.change(key, record.toReclone(toReclone));
+        return keys.change(key, record.withNodesToReclone(toReclone));
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.journal;
 
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SwitchoverReport;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Begins epochs, and abandons an epoch for the next one. Each change is one fenced etcd transaction
  * (I1, I7), which also updates the request that caused it. Not thread-safe.
  *
- * @see JournalBook#succession()
+ * @see JournalStore#succession()
  */
 public final class EpochSuccession {
 
@@ -47,17 +47,20 @@ public final class EpochSuccession {
      *     committed
      */
     public Journal begin(Journal planned, List<Change<?>> also) {
-        return owned(planned, also);
+        return commitBegin(planned, also);
     }
 
     /**
      * Begins a new epoch for a forced failover, and marks the request as running in the same
      * transaction.
      */
-    public Journal begin(FailoverRequest order, FailoverReport found, Instant now) {
+    public Journal begin(ForcedFailoverRequest order, FailoverReport found, Instant now) {
         Journal journal =
-                ordered(plan(Journal.Kind.FAILOVER, found.from(), order.told(), now), order, now);
-        return owned(journal, List.of(running(order, journal, found)));
+                ordered(
+                        plan(Journal.Kind.FAILOVER, found.from(), order.describe(), now),
+                        order,
+                        now);
+        return commitBegin(journal, List.of(running(order, journal, found)));
     }
 
     /**
@@ -66,18 +69,19 @@ public final class EpochSuccession {
      */
     public Journal begin(Journal planned, SwitchoverRequest request, SwitchoverReport preflight) {
         SwitchoverRequest running = request.running(planned.epoch(), preflight);
-        return owned(planned, List.of(keys.change(Key.switchover(cluster), running)));
+        return commitBegin(planned, List.of(keys.change(Key.switchover(cluster), running)));
     }
 
     /** Continues an open epoch that has no candidate yet as a forced failover. */
-    public Journal order(Journal open, FailoverRequest order, FailoverReport found, Instant now) {
+    public Journal continueAsForced(
+            Journal open, ForcedFailoverRequest order, FailoverReport found, Instant now) {
         Journal ordered = ordered(open.takenOverBy(keys.token()), order, now);
         keys.commit(journalChange(ordered), running(order, ordered, found));
         return ordered;
     }
 
-    private static Journal ordered(Journal journal, FailoverRequest order, Instant now) {
-        return journal.with(new Journal.Step(Journal.ORDERED, now, 0, order.told()));
+    private static Journal ordered(Journal journal, ForcedFailoverRequest order, Instant now) {
+        return journal.withStep(new Journal.Step(Journal.FORCED_STEP, now, 0, order.describe()));
     }
 
     /**
@@ -87,22 +91,22 @@ public final class EpochSuccession {
      *
      * @param toReclone the nodes whose WAL may contain the abandoned promotion (I13)
      */
-    public Journal succeed(Journal given, Instant now, Collection<String> toReclone) {
-        return succeed(given, next(given, given.reason(), now), toReclone, List.of());
+    public Journal abandonAndBegin(Journal given, Instant now, Collection<String> toReclone) {
+        return abandonAndBegin(given, next(given, given.reason(), now), toReclone, List.of());
     }
 
     /**
      * Abandons an epoch and begins the next for a forced failover, and marks the request as running
      * in the same transaction.
      */
-    public Journal succeed(
+    public Journal abandonAndBegin(
             Journal given,
-            FailoverRequest order,
+            ForcedFailoverRequest order,
             FailoverReport found,
             Instant now,
             Collection<String> toReclone) {
-        Journal next = ordered(next(given, order.told(), now), order, now);
-        return succeed(given, next, toReclone, List.of(running(order, next, found)));
+        Journal next = ordered(next(given, order.describe(), now), order, now);
+        return abandonAndBegin(given, next, toReclone, List.of(running(order, next, found)));
     }
 
     /**
@@ -119,13 +123,13 @@ public final class EpochSuccession {
                     "epoch " + next.epoch() + " is not higher than all recorded epochs");
         }
         if (open != null && open.phase().next().contains(RecoveryPhase.ABANDONED)) {
-            return succeed(open, next, open.promotedHere(nodes), also);
+            return abandonAndBegin(open, next, open.nodesThatMayHavePromotion(nodes), also);
         }
         List<Change<?>> changes = new ArrayList<>(also);
         if (open != null) {
-            changes.add(records.left(open));
+            changes.add(records.abandoned(open));
         }
-        return owned(next, changes);
+        return commitBegin(next, changes);
     }
 
     private Journal next(Journal given, String reason, Instant now) {
@@ -138,16 +142,16 @@ public final class EpochSuccession {
                 now);
     }
 
-    private Journal succeed(
+    private Journal abandonAndBegin(
             Journal given, Journal next, Collection<String> toReclone, List<Change<?>> also) {
         Journal abandoned = given.abandoned(next.began());
         List<Change<?>> changes = new ArrayList<>();
         changes.add(records.change(abandoned, EpochRecord.Outcome.ABANDONED, toReclone));
         changes.addAll(also);
-        return owned(next, changes);
+        return commitBegin(next, changes);
     }
 
-    private Journal owned(Journal journal, List<Change<?>> also) {
+    private Journal commitBegin(Journal journal, List<Change<?>> also) {
         List<Change<?>> changes = new ArrayList<>();
         changes.add(journalChange(journal));
         changes.add(records.change(journal, EpochRecord.Outcome.BEGUN));
@@ -156,8 +160,8 @@ public final class EpochSuccession {
         return journal;
     }
 
-    private Change<FailoverRequest> running(
-            FailoverRequest order, Journal journal, FailoverReport found) {
+    private Change<ForcedFailoverRequest> running(
+            ForcedFailoverRequest order, Journal journal, FailoverReport found) {
         return keys.change(Key.failover(cluster), order.running(journal.epoch(), found));
     }
 

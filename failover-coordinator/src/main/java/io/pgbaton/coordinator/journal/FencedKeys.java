@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.journal;
 
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
@@ -36,12 +36,12 @@ final class FencedKeys {
 
     private final Store store;
     private final String prefix;
-    private final Fence fence;
+    private final LeaderGuard fence;
     private final StepGuard guard;
     private final Map<String, Store.RawEntry> entries = new HashMap<>();
     private final Map<String, Versioned<?>> parsed = new HashMap<>();
 
-    FencedKeys(Store store, String prefix, Fence fence, StepGuard guard) {
+    FencedKeys(Store store, String prefix, LeaderGuard fence, StepGuard guard) {
         this.store = store;
         this.prefix = prefix;
         this.fence = fence;
@@ -52,7 +52,7 @@ final class FencedKeys {
      * Returns an instance with the same prefix and fence and an empty cache, for use by another
      * thread.
      */
-    FencedKeys unread() {
+    FencedKeys emptyCopy() {
         return new FencedKeys(store, prefix, fence, guard);
     }
 
@@ -90,7 +90,7 @@ final class FencedKeys {
      * Returns whether the cached copy of a key is at least as new as the given one, which was read
      * elsewhere.
      */
-    boolean knows(Key<?> key, @Nullable Versioned<?> theirs) {
+    boolean isAtLeastAsNew(Key<?> key, @Nullable Versioned<?> theirs) {
         Store.RawEntry ours = entries.get(key.path());
         return theirs == null
                 ? ours == null
@@ -115,7 +115,7 @@ final class FencedKeys {
         if (value == null && !has(key)) {
             return;
         }
-        commit(change(key, value).leased(lease));
+        commit(change(key, value).withLease(lease));
     }
 
     /**
@@ -147,7 +147,7 @@ final class FencedKeys {
             try {
                 revision = store.commit(fence, List.of(changes));
             } catch (StoreUnavailable e) {
-                if (applied(changes)) {
+                if (reloadAndCheckApplied(changes)) {
                     return;
                 }
                 if (attempt == ATTEMPTS) {
@@ -160,7 +160,7 @@ final class FencedKeys {
                 remember(revision.getAsLong(), changes);
                 return;
             }
-            if (applied(changes)) {
+            if (reloadAndCheckApplied(changes)) {
                 return;
             }
             throw new StepGuard.LeadershipLost(
@@ -174,7 +174,7 @@ final class FencedKeys {
      * Reloads the keys and returns whether they reflect the changes, to find out whether an
      * unanswered transaction was applied. Retries while the lease lasts.
      */
-    private boolean applied(Change<?>... changes) {
+    private boolean reloadAndCheckApplied(Change<?>... changes) {
         while (true) {
             guard.check(Duration.ZERO);
             try {
@@ -184,7 +184,7 @@ final class FencedKeys {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
         }
-        for (Change<?> change : ours(changes)) {
+        for (Change<?> change : changesUnderPrefix(changes)) {
             Store.RawEntry now = entries.get(change.key().path());
             boolean same =
                     change.value() == null
@@ -201,7 +201,7 @@ final class FencedKeys {
      * Returns the changes under this prefix. Reading these back is sufficient, because a
      * transaction is atomic.
      */
-    private List<Change<?>> ours(Change<?>... changes) {
+    private List<Change<?>> changesUnderPrefix(Change<?>... changes) {
         return Arrays.stream(changes)
                 .filter(change -> change.key().path().startsWith(prefix))
                 .<Change<?>>map(change -> change)
@@ -209,7 +209,7 @@ final class FencedKeys {
     }
 
     private void remember(long revision, Change<?>... changes) {
-        for (Change<?> change : ours(changes)) {
+        for (Change<?> change : changesUnderPrefix(changes)) {
             String path = change.key().path();
             if (change.value() == null) {
                 entries.remove(path);

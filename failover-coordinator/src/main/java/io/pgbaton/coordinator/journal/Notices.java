@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.journal;
 
-import io.pgbaton.cluster.domain.Outlook;
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Suspicion;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the outlook and the suspicion. No decision depends on these keys. Each write is one fenced
  * transaction (I1). Not thread-safe.
  *
- * @see JournalBook#notices()
+ * @see JournalStore#notices()
  */
 public final class Notices {
 
@@ -36,31 +36,31 @@ public final class Notices {
     }
 
     /** Returns the stored verdict, which exists only for a primary that is not healthy. */
-    public Optional<StandingVerdict> verdict() {
+    public Optional<CurrentVerdict> verdict() {
         return keys.value(Key.verdict(cluster));
     }
 
     /**
      * Stores the verdict on the primary. Null deletes it, which means that the primary is healthy.
      */
-    public void verdict(@Nullable StandingVerdict verdict) {
+    public void verdict(@Nullable CurrentVerdict verdict) {
         keys.put(Key.verdict(cluster), verdict, 0);
     }
 
     /** Returns the stored outlook: what would happen if one more component failed. */
-    public Optional<Outlook> outlook() {
+    public Optional<FailureForecast> outlook() {
         return keys.value(Key.outlook(cluster));
     }
 
     /** Stores the outlook: what would happen if one more component failed. */
-    public void outlook(Outlook outlook) {
+    public void outlook(FailureForecast outlook) {
         keys.put(Key.outlook(cluster), outlook, 0);
     }
 
     /**
      * Writes the suspicion, attached to the decider's lease, or deletes it if the argument is null.
      */
-    public void suspicion(@Nullable Suspicion suspicion, long lease) {
+    public void writeSuspicion(@Nullable Suspicion suspicion, long lease) {
         keys.put(Key.suspicion(cluster), suspicion, lease);
     }
 }

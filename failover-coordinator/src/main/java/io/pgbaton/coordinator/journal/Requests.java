@@ -1,19 +1,19 @@
 package io.pgbaton.coordinator.journal;
 
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoredNode;
+import io.pgbaton.cluster.domain.RestoreProgress;
 import io.pgbaton.cluster.domain.RoleSecrets;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
-import io.pgbaton.cluster.domain.UpgradedNode;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Consent;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.PutBack;
+import io.pgbaton.cluster.store.RestoredKeysFlag;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * rolling restart and others), and writes their results. Each write is one fenced transaction (I1).
  * Not thread-safe.
  *
- * @see JournalBook#requests()
+ * @see JournalStore#requests()
  */
 public final class Requests {
 
@@ -44,7 +44,7 @@ public final class Requests {
     }
 
     public Optional<Hold> holdInForce(Instant now) {
-        return hold().filter(known -> known.inForce(now));
+        return hold().filter(known -> known.isActiveAt(now));
     }
 
     /** Returns the latest switchover request, with its result. */
@@ -53,7 +53,7 @@ public final class Requests {
     }
 
     /** Returns the latest request for a forced failover, with its result. */
-    public Optional<FailoverRequest> failover() {
+    public Optional<ForcedFailoverRequest> failover() {
         return keys.value(Key.failover(cluster));
     }
 
@@ -68,10 +68,10 @@ public final class Requests {
     }
 
     /** Returns the progress that each node has reported for an in-place restore, by node name. */
-    public Map<String, RestoredNode> restored(Restoration order) {
-        return keys.values(Key.restoredPrefix(cluster), RestoredNode.class).stream()
+    public Map<String, RestoreProgress> restoreProgress(Restoration order) {
+        return keys.values(Key.restoredPrefix(cluster), RestoreProgress.class).stream()
                 .filter(its -> its.order().equals(order.id()))
-                .collect(Collectors.toMap(RestoredNode::node, Function.identity()));
+                .collect(Collectors.toMap(RestoreProgress::node, Function.identity()));
     }
 
     /**
@@ -93,14 +93,14 @@ public final class Requests {
     }
 
     /** Returns the progress that each node has reported for a major upgrade, by node name. */
-    public Map<String, UpgradedNode> upgraded(MajorUpgrade order) {
-        return keys.values(Key.upgradedPrefix(cluster), UpgradedNode.class).stream()
+    public Map<String, UpgradeProgress> upgradeProgress(MajorUpgrade order) {
+        return keys.values(Key.upgradedPrefix(cluster), UpgradeProgress.class).stream()
                 .filter(its -> its.order().equals(order.id()))
-                .collect(Collectors.toMap(UpgradedNode::node, Function.identity()));
+                .collect(Collectors.toMap(UpgradeProgress::node, Function.identity()));
     }
 
     /** Stores the progress of a major upgrade. */
-    public void answer(MajorUpgrade order) {
+    public void storeResult(MajorUpgrade order) {
         keys.commit(keys.change(Key.majorUpgrade(cluster), order));
     }
 
@@ -115,21 +115,21 @@ public final class Requests {
     /**
      * Returns the flag that the cluster's keys are from an older copy and cannot be trusted yet.
      */
-    public Optional<PutBack> putBack() {
+    public Optional<RestoredKeysFlag> staleCopyFlag() {
         return keys.value(Key.putBack(cluster));
     }
 
     /**
      * Returns whether the cached hold and requests are at least as new as those in the given view.
      */
-    public boolean knows(ClusterView view) {
-        return keys.knows(Key.hold(cluster), view.hold())
-                && keys.knows(Key.switchover(cluster), view.switchover())
-                && keys.knows(Key.failover(cluster), view.failover())
-                && keys.knows(Key.restart(cluster), view.restart())
-                && keys.knows(Key.restoration(cluster), view.restoration())
-                && keys.knows(Key.majorUpgrade(cluster), view.majorUpgrade())
-                && keys.knows(Key.siteTake(cluster), view.siteTake());
+    public boolean isUpToDateWith(ClusterView view) {
+        return keys.isAtLeastAsNew(Key.hold(cluster), view.hold())
+                && keys.isAtLeastAsNew(Key.switchover(cluster), view.switchover())
+                && keys.isAtLeastAsNew(Key.failover(cluster), view.failover())
+                && keys.isAtLeastAsNew(Key.restart(cluster), view.restart())
+                && keys.isAtLeastAsNew(Key.restoration(cluster), view.restoration())
+                && keys.isAtLeastAsNew(Key.majorUpgrade(cluster), view.majorUpgrade())
+                && keys.isAtLeastAsNew(Key.siteTake(cluster), view.siteTake());
     }
 
     /** Puts the cluster on hold, or releases it if the argument is null. */
@@ -143,27 +143,27 @@ public final class Requests {
      * @param counted the change that counts the switchover in the fleet budget; the request is
      *     written only together with it
      */
-    public void ask(SwitchoverRequest request, Change<?> counted) {
+    public void requestSwitchover(SwitchoverRequest request, Change<?> counted) {
         keys.commit(keys.change(Key.switchover(cluster), request), counted);
     }
 
     /** Stores the status or result of a switchover request. */
-    public void answer(SwitchoverRequest request) {
+    public void storeResult(SwitchoverRequest request) {
         keys.commit(keys.change(Key.switchover(cluster), request));
     }
 
     /** Stores the status or result of a forced failover request. */
-    public void answer(FailoverRequest order) {
+    public void storeResult(ForcedFailoverRequest order) {
         keys.commit(keys.change(Key.failover(cluster), order));
     }
 
     /** Stores the progress of a rolling restart. */
-    public void answer(RestartRequest request) {
+    public void storeResult(RestartRequest request) {
         keys.commit(keys.change(Key.restart(cluster), request));
     }
 
     /** Stores what an in-place restore is waiting for, or its result. */
-    public void answer(Restoration order) {
+    public void storeResult(Restoration order) {
         keys.commit(keys.change(Key.restoration(cluster), order));
     }
 }

@@ -63,7 +63,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
     }
 
     @Override
-    public void label(String node, Labels labels) throws IOException {
+    public void setLabels(String node, Labels labels) throws IOException {
         Map<String, @Nullable String> changes = new HashMap<>();
         changes.put(ROLE, labels.role());
         changes.put(READS, labels.reads() ? "yes" : null);
@@ -103,12 +103,12 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
     }
 
     @Override
-    public Optional<String> missing() {
+    public Optional<String> unavailableReason() {
         return Optional.empty();
     }
 
     @Override
-    public Duration longest() {
+    public Duration maxDuration() {
         return LONGEST;
     }
 

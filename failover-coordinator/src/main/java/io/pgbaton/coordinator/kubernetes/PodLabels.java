@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.kubernetes;
 
 import io.pgbaton.coordinator.context.NodePods.Labels;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.operations.status.ClusterStatus.NodeLine;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -22,13 +22,13 @@ final class PodLabels {
      */
     private static final Duration MOMENT = Duration.ofSeconds(2);
 
-    private final Since since;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
     PodLabels(LongSupplier nanos) {
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
@@ -42,7 +42,7 @@ final class PodLabels {
     Labels of(NodeLine node, boolean moving, Labels has) {
         String role = role(node, moving);
         boolean may = node.noReads() == null;
-        Duration closed = since.lasts(node.node(), may ? null : "closed");
+        Duration closed = since.track(node.node(), may ? null : "closed");
         boolean stays =
                 has.reads()
                         && STANDBY.equals(has.role())

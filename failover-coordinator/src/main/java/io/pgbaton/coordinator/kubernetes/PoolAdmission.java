@@ -34,7 +34,7 @@ final class PoolAdmission {
      * Returns the pools to keep out of the Service. A pool is withdrawn only if a healthy one is
      * available, and the last ready pod is never kept out.
      */
-    Set<String> withdrawn(List<Pool> pools) {
+    Set<String> poolsToWithdraw(List<Pool> pools) {
         for (Pool pool : pools) {
             if (!pool.pod().ready()) {
                 starting.add(pool.name());

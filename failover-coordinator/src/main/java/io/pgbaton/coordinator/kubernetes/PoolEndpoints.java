@@ -8,7 +8,7 @@ import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.PoolPods;
 import io.pgbaton.coordinator.context.PoolPods.PoolPod;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.kubernetes.PoolAdmission.Health;
 import io.pgbaton.coordinator.kubernetes.PoolAdmission.Pool;
 import io.pgbaton.events.PoolObserved;
@@ -44,7 +44,7 @@ final class PoolEndpoints {
     private final Store store;
     private final PoolFeed feed;
     private final PoolPods pods;
-    private final Since since;
+    private final Timers since;
     private final PoolAdmission admission = new PoolAdmission();
 
     /** The epoch that etcd last reported for each pool. */
@@ -60,7 +60,7 @@ final class PoolEndpoints {
         this.store = store;
         this.feed = feed;
         this.pods = pods;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /** Updates the labels and the Service for the epoch of the current topology. */
@@ -73,7 +73,7 @@ final class PoolEndpoints {
             }
         }
         feed.setOutOfService(outOfService(spec, pools));
-        Set<String> withdrawn = admission.withdrawn(pools);
+        Set<String> withdrawn = admission.poolsToWithdraw(pools);
         // Readmit pools before withdrawing others, so that the Service is not empty between two
         // requests.
         pools.sort(Comparator.comparing(pool -> withdrawn.contains(pool.name())));

@@ -19,7 +19,7 @@ public interface PatroniApi {
     /**
      * Returns whether the API at this address sends any response. Blocks for a few seconds at most.
      */
-    boolean answers(ServerAddress api);
+    boolean isReachable(ServerAddress api);
 
     /** The result of a switchover request. */
     sealed interface Answer {

@@ -12,9 +12,9 @@ import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.PoolReachability;
 import io.pgbaton.coordinator.recovery.ClientTransactions;
 import io.pgbaton.coordinator.recovery.Deadline;
-import io.pgbaton.coordinator.recovery.GivenUp;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class PatroniDrain {
                                         options,
                                         context.timing().switchover(),
                                         context.spec(),
-                                        decider.pools().now())
+                                        decider.pools().reachabilityByPool())
                                 .onlyWhilePaused();
     }
 
@@ -51,21 +51,23 @@ final class PatroniDrain {
      * Returns the pre-flight report with an added line for the request's drain options, if it has
      * any.
      */
-    SwitchoverReport described(SwitchoverReport report) {
+    SwitchoverReport withDrainOptions(SwitchoverReport report) {
         return plan == null ? report : report.with(plan.check());
     }
 
     /** Waits until the pools are paused, so that the switchover may be requested from Patroni. */
-    void await(PoolPauses.Look look, Epoch epoch, NodeAddress leader) throws GivenUp {
+    void await(PoolPauses.PauseWatch look, Epoch epoch, NodeAddress leader)
+            throws SwitchoverAborted {
         Duration pause = plan == null ? context.timing().switchover() : plan.pause();
-        Set<String> missing = look.missing(context.spec(), epoch, Deadline.after(pause));
+        Set<String> missing =
+                look.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(pause));
         // The lease may have expired during the wait (I1).
         context.guard().check(context.timing().step());
-        if (missing.isEmpty() || (plan != null && plan.terminate() && queue(missing))) {
+        if (missing.isEmpty() || (plan != null && plan.terminate() && areQueuingClients(missing))) {
             return;
         }
-        throw new GivenUp(
-                PoolPauses.notPaused(
+        throw new SwitchoverAborted(
+                PoolPauses.notPausedMessage(
                         missing,
                         transactions(leader),
                         plan == null ? DrainPlan.ADVICE : plan.advice()));
@@ -75,8 +77,8 @@ final class PatroniDrain {
      * Returns whether these pools already queue new transactions, and are only waiting for running
      * ones to end.
      */
-    private boolean queue(Set<String> pools) {
-        Map<String, PoolReachability> seen = decider.pools().now();
+    private boolean areQueuingClients(Set<String> pools) {
+        Map<String, PoolReachability> seen = decider.pools().reachabilityByPool();
         return context.spec().pools().stream()
                 .filter(pool -> pools.contains(pool.name()))
                 .allMatch(
@@ -93,7 +95,7 @@ final class PatroniDrain {
                 sql -> {
                     try (Session session =
                             decider.dialer()
-                                    .connect(leader, Login.look(monitor, "postgres"), step)) {
+                                    .connect(leader, Login.readOnly(monitor, "postgres"), step)) {
                         return session.query(sql, step);
                     }
                 },

@@ -1,16 +1,16 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.connect.node.Login;
-import io.pgbaton.coordinator.alerts.PoolsBehind;
-import io.pgbaton.coordinator.alerts.VerdictNews;
+import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
+import io.pgbaton.coordinator.alerts.RoundReporter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.LastRoleChange;
@@ -21,7 +21,7 @@ import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.StreamingStandbys;
 import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.StepTimes;
 import io.pgbaton.operations.patroni.PatroniMember;
@@ -64,11 +64,11 @@ public final class PatroniEngine implements Engine {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PatroniFeed patroni;
     private final WriteProof proof;
     private final LastRoleChange lastRoleChange;
-    private final VerdictNews news;
+    private final RoundReporter news;
     private final Refusals refusals;
     private final PatroniMaintenance maintenance;
     private final PatroniRecovery recovery;
@@ -86,7 +86,7 @@ public final class PatroniEngine implements Engine {
     private String refused = "";
 
     public PatroniEngine(
-            DeciderContext decider, RecoveryContext context, JournalBook book, Lease lease) {
+            DeciderContext decider, RecoveryContext context, JournalStore book, Lease lease) {
         this(decider, context, book, lease, System::nanoTime);
     }
 
@@ -96,7 +96,7 @@ public final class PatroniEngine implements Engine {
     public PatroniEngine(
             DeciderContext decider,
             RecoveryContext context,
-            JournalBook book,
+            JournalStore book,
             Lease lease,
             LongSupplier nanos) {
         Patroni declared = Objects.requireNonNull(context.spec().patroni());
@@ -106,14 +106,14 @@ public final class PatroniEngine implements Engine {
         this.patroni = new PatroniFeed(decider.store(), declared, decider.evidence()::wake);
         this.proof = new WriteProof(decider.dialer(), context.spec().credentials().monitor());
         this.lastRoleChange = new LastRoleChange(nanos);
-        this.news = new VerdictNews(decider, context, book, lease, nanos);
+        this.news = new RoundReporter(decider, context, book, lease, nanos);
         this.refusals = new Refusals(context, book);
         PatroniApi api = new PatroniHttp(declared.tls());
         this.maintenance =
                 new PatroniMaintenance(
                         context,
                         book,
-                        new PoolsBehind(decider.store(), context, nanos),
+                        new MisroutedPoolAlert(decider.store(), context, nanos),
                         new PatroniReadiness(context, api, nanos),
                         nanos);
         this.recovery = new PatroniRecovery(context, book, patroni, proof);
@@ -127,32 +127,32 @@ public final class PatroniEngine implements Engine {
     }
 
     @Override
-    public void tell(Topology topology) {
-        context.tellTopology(topology);
+    public void publishTopology(Topology topology) {
+        context.publishTopology(topology);
     }
 
     @Override
     public void adopt() {
-        Optional<PatroniState> state = patroni.now();
+        Optional<PatroniState> state = patroni.currentState();
         if (state.isEmpty()) {
-            patroni.unread().ifPresent(this::refuse);
+            patroni.accessError().ifPresent(this::refuse);
             return;
         }
-        maintenance.members(state.get());
+        maintenance.recordMembers(state.get());
         String leader = state.get().leader();
         PatroniMember member = leader == null ? null : state.get().members().get(leader);
         if (member == null) {
-            refuse(patroni.leaderless());
+            refuse(patroni.noLeaderMessage());
             return;
         }
-        Optional<DurabilityRule> rule = state.get().rule(Epoch.FIRST, member.name());
+        Optional<QuorumRule> rule = state.get().rule(Epoch.FIRST, member.name());
         if (rule.isEmpty()) {
             refuse(
                     member.name()
                             + " is the only member of the Patroni cluster: there is no standby to fail over to");
             return;
         }
-        switch (firstAnswer(member)) {
+        switch (checkWritesWithRetry(member)) {
             case WriteProof.Answer.Unproven(String why) -> refuse(why);
             case WriteProof.Answer.Writes(int timeline) -> adopt(rule.get(), timeline);
         }
@@ -162,17 +162,17 @@ public final class PatroniEngine implements Engine {
      * Checks whether a member accepts writes, in up to three attempts. This is the first connection
      * to it, and one slow response should not cause the adoption to be refused.
      */
-    private WriteProof.Answer firstAnswer(PatroniMember member) {
-        WriteProof.Answer answer = proof.ask(member.node().address());
+    private WriteProof.Answer checkWritesWithRetry(PatroniMember member) {
+        WriteProof.Answer answer = proof.check(member.node().address());
         for (int tried = 1;
                 answer instanceof WriteProof.Answer.Unproven && tried < TRIES;
                 tried++) {
-            answer = proof.ask(member.node().address());
+            answer = proof.check(member.node().address());
         }
         return answer;
     }
 
-    private void adopt(DurabilityRule rule, int timeline) {
+    private void adopt(QuorumRule rule, int timeline) {
         Topology first =
                 new Topology(
                         Epoch.FIRST,
@@ -184,16 +184,16 @@ public final class PatroniEngine implements Engine {
                         "adopted by `pgbaton apply`, managed by Patroni");
         book.adopt(first);
         refusals.clear();
-        context.tellTopology(first);
+        context.publishTopology(first);
         proof.close();
     }
 
     private void refuse(String why) {
         if (!why.equals(refused)) {
             refused = why;
-            refusals.anew();
+            refusals.forceNextReport();
         }
-        refusals.tell(Epoch.FIRST, Veto.NOT_ADOPTABLE, why, Map.of());
+        refusals.report(Epoch.FIRST, Veto.NOT_ADOPTABLE, why, Map.of());
     }
 
     /**
@@ -201,17 +201,17 @@ public final class PatroniEngine implements Engine {
      * over a separate session.
      */
     @Override
-    public List<Login> kept() {
+    public List<Login> warmLogins() {
         return List.of();
     }
 
     @Override
-    public boolean calm() {
+    public boolean wasHealthy() {
         return calm;
     }
 
     @Override
-    public void round(Topology topology, @Nullable Journal open) {
+    public void runRound(Topology topology, @Nullable Journal open) {
         calm = false;
         if (open == null) {
             judge(topology);
@@ -221,10 +221,10 @@ public final class PatroniEngine implements Engine {
     }
 
     private void judge(Topology topology) {
-        Evidence evidence = lastRoleChange.since(decider.evidence().now());
+        Evidence evidence = lastRoleChange.withoutObsolete(decider.evidence().snapshot());
         Judgement judgement = Judge.judge(spec(), topology, evidence);
-        news.judged(topology, judgement);
-        Optional<PatroniState> state = patroni.now();
+        news.publishVerdict(topology, judgement);
+        Optional<PatroniState> state = patroni.currentState();
         if (state.isEmpty()) {
             return;
         }
@@ -236,10 +236,10 @@ public final class PatroniEngine implements Engine {
             return;
         }
         unproven.clear();
-        switchovers.serve(topology, state.get(), judgement, evidence);
-        if (book.open().isEmpty()) {
-            maintenance.keep(topology, state.get(), evidence, patroni.unread());
-            news.found(
+        switchovers.handleRequest(topology, state.get(), judgement, evidence);
+        if (book.openJournal().isEmpty()) {
+            maintenance.runRound(topology, state.get(), evidence, patroni.accessError());
+            news.alertOnFindings(
                     topology,
                     judgement,
                     evidence,
@@ -251,7 +251,7 @@ public final class PatroniEngine implements Engine {
             if (calm) {
                 // Patroni chooses the synchronous standbys itself, and replaces one that is
                 // lost.
-                news.foreseen(
+                news.updateOutlook(
                         topology,
                         evidence,
                         Set.of(),
@@ -273,7 +273,7 @@ public final class PatroniEngine implements Engine {
         Journal revoking =
                 planned.phase() == RecoveryPhase.REVOKING
                         ? planned
-                        : planned.in(RecoveryPhase.REVOKING);
+                        : planned.withPhase(RecoveryPhase.REVOKING);
         LOG.infof(
                 "Patroni leader change detected from=%s reason=%s",
                 topology.primary(), departure.reason());
@@ -284,21 +284,26 @@ public final class PatroniEngine implements Engine {
 
     private void resume(Journal open) {
         boolean foreign = open.token() != book.token();
-        Journal journal = switchovers.told(book.takeOver(open));
+        Journal journal = switchovers.recordRefusal(book.takeOver(open));
         if (foreign) {
             context.tellStarted(journal, true);
         }
         Topology before =
                 book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
         PatroniRecovery.Found found =
-                recovery.follow(
-                        journal, before, timesOf(journal), SLICE, () -> settled(journal, before));
+                recovery.awaitLeaderAndSeal(
+                        journal,
+                        before,
+                        timesOf(journal),
+                        SLICE,
+                        () -> canResumeOnOldPrimary(journal, before));
         switch (found) {
             case PatroniRecovery.Found.Nobody(String why) ->
-                    unproven.look(why, patroni.now().filter(PatroniState::paused).isPresent());
+                    unproven.recordUnproven(
+                            why, patroni.currentState().filter(PatroniState::paused).isPresent());
             case PatroniRecovery.Found.Leader(Topology next) -> {
-                lastRoleChange.sealed(before.primary(), next.primary());
-                news.sealed();
+                lastRoleChange.recordSeal(before.primary(), next.primary());
+                news.clearSuspicion();
                 refusals.clear();
                 unproven.clear();
                 proof.close();
@@ -318,12 +323,15 @@ public final class PatroniEngine implements Engine {
      * Returns whether clients may be resumed on the old primary, which still holds Patroni's leader
      * key.
      */
-    private boolean settled(Journal open, Topology before) {
-        Judgement judgement = Judge.judge(spec(), before, decider.evidence().now());
+    private boolean canResumeOnOldPrimary(Journal open, Topology before) {
+        Judgement judgement = Judge.judge(spec(), before, decider.evidence().snapshot());
         Instant now = context.clock().instant();
-        return !switchovers.underWay(open)
-                && patroni.now()
-                        .filter(state -> StayingPrimary.serves(open, state, judgement, now))
+        return !switchovers.isInProgress(open)
+                && patroni.currentState()
+                        .filter(
+                                state ->
+                                        StayingPrimary.canResumeClients(
+                                                open, state, judgement, now))
                         .isPresent();
     }
 

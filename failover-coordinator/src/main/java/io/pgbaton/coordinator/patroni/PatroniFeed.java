@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.spec.Patroni;
-import io.pgbaton.cluster.store.Replica;
+import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.time.Duration;
@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the etcd keys of one Patroni cluster, with a watch for prompt updates and a full read
- * every 2 s in case the watch misses one. Never writes to etcd. {@link #now} is used by one thread;
- * changes arrive on other threads.
+ * every 2 s in case the watch misses one. Never writes to etcd. {@link #currentState} is used by
+ * one thread; changes arrive on other threads.
  */
 public final class PatroniFeed implements AutoCloseable {
 
     private static final Duration LIST_EVERY = Duration.ofSeconds(2);
 
     private final String prefix;
-    private final Replica replica;
+    private final EtcdCache replica;
     private final AtomicInteger changes = new AtomicInteger();
     private @Nullable State state;
 
@@ -37,7 +37,7 @@ public final class PatroniFeed implements AutoCloseable {
         this.prefix =
                 ("/" + patroni.namespace() + "/" + patroni.scope() + "/").replaceAll("/+", "/");
         this.replica =
-                new Replica(
+                new EtcdCache(
                         store,
                         prefix,
                         news -> {
@@ -52,8 +52,8 @@ public final class PatroniFeed implements AutoCloseable {
     }
 
     /** Returns the current state of Patroni's keys, or empty until they have been read once. */
-    public Optional<PatroniState> now() {
-        replica.readEach(LIST_EVERY);
+    public Optional<PatroniState> currentState() {
+        replica.readIfDue(LIST_EVERY);
         if (!replica.loaded()) {
             return Optional.empty();
         }
@@ -61,7 +61,7 @@ public final class PatroniFeed implements AutoCloseable {
         State known = state;
         if (known == null || known.changes() != seen) {
             Map<String, String> keys = new HashMap<>();
-            replica.below(prefix)
+            replica.entriesUnder(prefix)
                     .forEach(e -> keys.put(e.path().substring(prefix.length()), e.json()));
             known = new State(seen, PatroniState.of(keys));
             state = known;
@@ -71,11 +71,11 @@ public final class PatroniFeed implements AutoCloseable {
 
     /**
      * Returns why etcd denies access to Patroni's keys, with the remedy. While access is denied,
-     * {@link #now} returns stale data. Returns empty if the keys can be read, or if etcd does not
-     * respond at all.
+     * {@link #currentState} returns stale data. Returns empty if the keys can be read, or if etcd
+     * does not respond at all.
      */
-    public Optional<String> unread() {
-        return Optional.ofNullable(replica.refusal())
+    public Optional<String> accessError() {
+        return Optional.ofNullable(replica.accessDenial())
                 .map(
                         why ->
                                 "etcd denies pgbaton read access to Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
@@ -83,10 +83,10 @@ public final class PatroniFeed implements AutoCloseable {
     }
 
     /** Returns a message saying that Patroni has no leader under this prefix, with the remedy. */
-    public String leaderless() {
+    public String noLeaderMessage() {
         // With Citus, a group number follows the prefix (patroni/dcs/__init__.py, client_path).
         boolean groups =
-                replica.below(prefix).stream()
+                replica.entriesUnder(prefix).stream()
                         .map(entry -> entry.path().substring(prefix.length()))
                         .anyMatch(path -> path.matches("[0-9]+/.*"));
         return groups

@@ -57,14 +57,14 @@ public final class PatroniHttp implements PatroniApi {
             return answer(
                     api,
                     http.send(
-                                    api.at("/switchover"),
+                                    api.withPath("/switchover"),
                                     request -> request(request, authorization, wish),
                                     patience)
                             .get());
         } catch (UnusablePasswordFile | UnusablePem e) {
             return new Answer.Refused(String.valueOf(e.getMessage()));
         } catch (ExecutionException e) {
-            return failed(api, e.getCause() == null ? e : e.getCause());
+            return classifyFailure(api, e.getCause() == null ? e : e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new Answer.Unknown("interrupted");
@@ -72,9 +72,9 @@ public final class PatroniHttp implements PatroniApi {
     }
 
     @Override
-    public boolean answers(ServerAddress api) {
+    public boolean isReachable(ServerAddress api) {
         try (BoundedHttp http = new BoundedHttp(tls.context(), CONNECT)) {
-            http.send(api.at("/liveness"), request -> request, CONNECT).get();
+            http.send(api.withPath("/liveness"), request -> request, CONNECT).get();
             return true;
         } catch (UnusablePem | ExecutionException e) {
             return false;
@@ -97,7 +97,7 @@ public final class PatroniHttp implements PatroniApi {
      * Classifies a failed request. If no connection was established, nothing was sent and the
      * request counts as refused. After any later failure, Patroni may have accepted it.
      */
-    static Answer failed(ServerAddress api, Throwable failure) {
+    static Answer classifyFailure(ServerAddress api, Throwable failure) {
         return switch (failure) {
             case ConnectException refused ->
                     new Answer.Refused("Patroni's API at " + api + " refuses connections");
@@ -106,7 +106,7 @@ public final class PatroniHttp implements PatroniApi {
                             "connection to Patroni's API at %s timed out: check whether a firewall drops the traffic"
                                     .formatted(api));
             case SSLHandshakeException untrusted -> {
-                String flaw = CertificateFlaw.words(untrusted);
+                String flaw = CertificateFlaw.describe(untrusted);
                 String told = flaw == null ? "is not trusted (" + untrusted + ")" : flaw;
                 yield new Answer.Refused(
                         "Patroni's API at %s %s: correct spec.patroni.authority, or spec.patroni.certificate and key, in the cluster file"
@@ -131,7 +131,7 @@ public final class PatroniHttp implements PatroniApi {
             case 403 ->
                     new Answer.Refused(
                             "Patroni's API at %s denies access to this host (%s): %s"
-                                    .formatted(api, shown, advice(said)));
+                                    .formatted(api, shown, forbiddenHint(said)));
             case 503 -> new Answer.Unknown("Patroni: " + shown);
             default -> new Answer.Refused("Patroni (" + response.statusCode() + "): " + shown);
         };
@@ -141,7 +141,7 @@ public final class PatroniHttp implements PatroniApi {
      * Returns the remedy for HTTP 403, for which Patroni has two causes: the client certificate and
      * the allowlist (patroni/api.py, check_access).
      */
-    private static String advice(String said) {
+    private static String forbiddenHint(String said) {
         return said.contains("certificate")
                 ? "set spec.patroni.certificate and key in the cluster file"
                 : "add the coordinators' addresses to restapi.allowlist in Patroni's configuration";

@@ -3,11 +3,11 @@ package io.pgbaton.coordinator.patroni;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.alerts.PoolsBehind;
+import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Since;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
@@ -31,25 +31,25 @@ final class PatroniMaintenance {
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final JournalBook book;
-    private final PoolsBehind pools;
+    private final JournalStore book;
+    private final MisroutedPoolAlert pools;
     private final PatroniReadiness readiness;
-    private final Since since;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
     PatroniMaintenance(
             RecoveryContext context,
-            JournalBook book,
-            PoolsBehind pools,
+            JournalStore book,
+            MisroutedPoolAlert pools,
             PatroniReadiness readiness,
             LongSupplier nanos) {
         this.context = context;
         this.book = book;
         this.pools = pools;
         this.readiness = readiness;
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
@@ -57,14 +57,15 @@ final class PatroniMaintenance {
      *
      * @param unread why Patroni's keys can no longer be read, or empty if they can
      */
-    void keep(Topology topology, PatroniState patroni, Evidence evidence, Optional<String> unread) {
-        members(patroni);
-        pools.look(topology);
-        readiness.look(topology, patroni, unread);
+    void runRound(
+            Topology topology, PatroniState patroni, Evidence evidence, Optional<String> unread) {
+        recordMembers(patroni);
+        pools.check(topology);
+        readiness.checkAsync(topology, patroni, unread);
         patroni.rule(topology.epoch(), topology.primary())
                 .filter(rule -> !rule.equals(topology.rule()))
                 .ifPresent(rule -> book.write(topology.withRule(rule, topology.why())));
-        degraded(topology, patroni);
+        alertIfDegraded(topology, patroni);
         for (ClusterSpec.Node node : context.spec().nodes()) {
             boolean stray =
                     !node.name().equals(topology.primary())
@@ -73,7 +74,7 @@ final class PatroniMaintenance {
                                     .isPresent();
             Alert alert = Alert.ofNode(context, node.name(), "stray-primary");
             if (stray) {
-                alert.open(
+                alert.raise(
                         Severity.CRITICAL,
                         "%s accepts writes, but Patroni's leader is %s (split brain): stop PostgreSQL on that stray primary, and restart its Patroni"
                                 .formatted(node.name(), topology.primary()));
@@ -88,14 +89,14 @@ final class PatroniMaintenance {
      * synchronous standby. With {@code synchronous_mode_strict}, commits wait instead, which the
      * alert {@code no-writes} reports.
      */
-    private void degraded(Topology topology, PatroniState patroni) {
+    private void alertIfDegraded(Topology topology, PatroniState patroni) {
         Alert degraded = Alert.ofCluster(context, "degraded");
         boolean alone = patroni.synchronous() && !patroni.strict() && patroni.sync().isEmpty();
-        Duration lasts = since.lasts(this, alone ? topology.epoch() : null);
+        Duration lasts = since.track(this, alone ? topology.epoch() : null);
         if (!alone) {
             degraded.clear();
         } else if (lasts.compareTo(PATIENCE) >= 0) {
-            degraded.open(
+            degraded.raise(
                     Severity.CRITICAL,
                     "synchronous_mode is on, but Patroni has no synchronous standby: new commits exist only on "
                             + topology.primary()
@@ -108,7 +109,7 @@ final class PatroniMaintenance {
      * list, so that it is monitored and shown as down, until another member has its address or the
      * cluster file is applied again.
      */
-    void members(PatroniState patroni) {
+    void recordMembers(PatroniState patroni) {
         List<ClusterSpec.Node> nodes =
                 new ArrayList<>(
                         patroni.members().values().stream().map(PatroniMember::node).toList());
@@ -117,7 +118,7 @@ final class PatroniMaintenance {
                 .forEach(nodes::add);
         nodes.sort((one, other) -> one.name().compareTo(other.name()));
         if (!nodes.equals(context.spec().nodes())) {
-            book.members(nodes);
+            book.writeMembers(nodes);
         }
     }
 

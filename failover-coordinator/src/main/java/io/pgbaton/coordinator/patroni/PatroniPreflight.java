@@ -56,7 +56,7 @@ public record PatroniPreflight(
         checks.add(
                 hold == null
                         ? new Check("hold", true, "none")
-                        : new Check("hold", false, hold.told() + "; run pgbaton release"));
+                        : new Check("hold", false, hold.describe() + "; run pgbaton release"));
         checks.add(leader());
         checks.add(asked());
         checks.add(
@@ -103,7 +103,7 @@ public record PatroniPreflight(
 
     private Optional<String> objection(String member) {
         return PatroniSuccession.eligibility(patroni, member, primary)
-                .near(evidence, primary)
+                .requireLowLag(evidence, primary)
                 .objection();
     }
 

@@ -8,24 +8,24 @@ import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.patroni.PatroniFitness;
 import io.pgbaton.operations.patroni.PatroniState;
 import io.pgbaton.operations.readiness.AllowedDifferences;
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Headroom;
 import io.pgbaton.operations.readiness.HeadroomReader;
-import io.pgbaton.operations.readiness.Keeper;
-import io.pgbaton.operations.readiness.KeptWal;
-import io.pgbaton.operations.readiness.KeptWalReader;
+import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.ProfileReader;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.RecentUsage;
 import io.pgbaton.operations.readiness.ServerSettings;
 import io.pgbaton.operations.readiness.SettingsReader;
 import io.pgbaton.operations.readiness.StandbyComparison;
+import io.pgbaton.operations.readiness.WalRetention;
+import io.pgbaton.operations.readiness.WalRetentionReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,10 +55,10 @@ final class PatroniReadiness {
 
     private final RecoveryContext context;
     private final PatroniApi api;
-    private final Since since;
+    private final Timers since;
     private final Alert alert;
     private final RecentUsage usage;
-    private volatile List<Defect> servers = List.of();
+    private volatile List<ReadinessFinding> servers = List.of();
 
     /**
      * @param nanos a monotonic clock
@@ -67,7 +67,7 @@ final class PatroniReadiness {
         this.context = context;
         this.api = api;
         this.usage = new RecentUsage(context.dialer(), context.spec(), nanos);
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
         this.alert = Alert.ofCluster(context, "not-ready");
     }
 
@@ -77,22 +77,22 @@ final class PatroniReadiness {
      * @param unread why Patroni's keys can no longer be read, or empty if they can; without them,
      *     the pools would not be rerouted after a failover
      */
-    void look(Topology topology, PatroniState patroni, Optional<String> unread) {
-        if (since.due(this, EVERY)) {
-            Thread.ofVirtual().name("patroni-readiness").start(() -> ask(patroni));
+    void checkAsync(Topology topology, PatroniState patroni, Optional<String> unread) {
+        if (since.claimIfDue(this, EVERY)) {
+            Thread.ofVirtual().name("patroni-readiness").start(() -> queryMembers(patroni));
         }
-        List<Defect> found =
+        List<ReadinessFinding> found =
                 new ArrayList<>(PatroniFitness.of(context.spec(), topology.primary(), patroni));
         found.addAll(servers);
-        unread.ifPresent(why -> found.add(Defect.unfit(Defect.CLUSTER, why)));
-        Duration lasts = since.lasts(this, found.isEmpty() ? null : true);
+        unread.ifPresent(why -> found.add(ReadinessFinding.unfit(ReadinessFinding.CLUSTER, why)));
+        Duration lasts = since.track(this, found.isEmpty() ? null : true);
         if (found.isEmpty()) {
             alert.clear();
         } else if (lasts.compareTo(LASTING) >= 0) {
             Readiness readiness = new Readiness(found);
-            alert.open(
+            alert.raise(
                     readiness.isCritical() ? Severity.CRITICAL : Severity.WARNING,
-                    String.join("; ", readiness.told()));
+                    String.join("; ", readiness.messages()));
         }
     }
 
@@ -100,16 +100,16 @@ final class PatroniReadiness {
      * Queries each server and each member's REST API for problems. A server that does not respond
      * is skipped, because other alerts report it.
      */
-    private void ask(PatroniState patroni) {
-        Map<String, List<Defect>> found = new TreeMap<>();
+    private void queryMembers(PatroniState patroni) {
+        Map<String, List<ReadinessFinding>> found = new TreeMap<>();
         Map<String, NodeProfile> profiles = new TreeMap<>();
         ProfileReader reader = new ProfileReader(PATIENCE);
         ClusterSpec spec = context.spec();
-        Login login = Login.look(spec.credentials().monitor(), ControlSession.DATABASE);
+        Login login = Login.readOnly(spec.credentials().monitor(), ControlSession.DATABASE);
         for (ClusterSpec.Node node : spec.nodes()) {
             try (Session session = context.dialer().connect(node.address(), login, PATIENCE)) {
                 ServerSettings settings = new SettingsReader(PATIENCE).read(session);
-                KeptWal wal = new KeptWalReader(PATIENCE).read(session);
+                WalRetention wal = new WalRetentionReader(PATIENCE).read(session);
                 Headroom headroom = new HeadroomReader(PATIENCE).read(session);
                 found.put(
                         node.name(),
@@ -121,11 +121,13 @@ final class PatroniReadiness {
             }
         }
         Map<String, Boolean> answers = new TreeMap<>();
-        patroni.members().forEach((name, member) -> answers.put(name, api.answers(member.api())));
-        List<Defect> all = new ArrayList<>(PatroniFitness.silent(answers));
+        patroni.members()
+                .forEach((name, member) -> answers.put(name, api.isReachable(member.api())));
+        List<ReadinessFinding> all =
+                new ArrayList<>(PatroniFitness.unresponsiveApiWarnings(answers));
         found.values().forEach(all::addAll);
         all.addAll(
-                new StandbyComparison(Keeper.PATRONI, spec, AllowedDifferences.of(spec), usage)
+                new StandbyComparison(ManagedBy.PATRONI, spec, AllowedDifferences.of(spec), usage)
                         .of(profiles)
                         .defects());
         servers = List.copyOf(all);

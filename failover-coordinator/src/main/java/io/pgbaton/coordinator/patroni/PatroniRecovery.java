@@ -1,14 +1,14 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Sealing;
@@ -48,12 +48,12 @@ public final class PatroniRecovery {
     }
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PatroniFeed patroni;
     private final WriteProof proof;
 
     public PatroniRecovery(
-            RecoveryContext context, JournalBook book, PatroniFeed patroni, WriteProof proof) {
+            RecoveryContext context, JournalStore book, PatroniFeed patroni, WriteProof proof) {
         this.context = context;
         this.book = book;
         this.patroni = patroni;
@@ -67,7 +67,7 @@ public final class PatroniRecovery {
      * @param settled whether to re-adopt the old primary if it is still the leader: it has not been
      *     judged failed, and no switchover is pending
      */
-    public Found follow(
+    public Found awaitLeaderAndSeal(
             Journal open,
             Topology before,
             StepTimes times,
@@ -86,7 +86,7 @@ public final class PatroniRecovery {
     }
 
     private Found look(Journal open, Topology before, StepTimes times, BooleanSupplier settled) {
-        PatroniState state = patroni.now().orElse(null);
+        PatroniState state = patroni.currentState().orElse(null);
         if (state == null) {
             return new Found.Nobody(
                     "Patroni's keys under "
@@ -97,7 +97,7 @@ public final class PatroniRecovery {
         boolean missing =
                 leader == null || leader.equals(open.oldPrimary()) && !settled.getAsBoolean();
         if (missing && state.paused()) {
-            return new Found.Nobody(PatroniFitness.paused(context.spec()));
+            return new Found.Nobody(PatroniFitness.pausedMessage(context.spec()));
         }
         if (leader == null) {
             return new Found.Nobody("no member holds Patroni's leader key; see patronictl list");
@@ -113,10 +113,10 @@ public final class PatroniRecovery {
                     leader
                             + " is Patroni's leader, but has not published its address in etcd; see its Patroni log");
         }
-        DurabilityRule rule =
+        QuorumRule rule =
                 state.rule(open.epoch(), leader)
-                        .orElseGet(() -> alone(open.epoch(), leader, before));
-        return switch (proof.ask(member.node().address())) {
+                        .orElseGet(() -> soleMemberRule(open.epoch(), leader, before));
+        return switch (proof.check(member.node().address())) {
             case WriteProof.Answer.Unproven(String why) -> new Found.Nobody(why);
             case WriteProof.Answer.Writes(int timeline) ->
                     seal(open, before, times, rule, timeline);
@@ -127,15 +127,15 @@ public final class PatroniRecovery {
      * Returns the quorum rule for a leader that is the only remaining member. The previous nodes
      * stay listed because they may come back, but no commit waits for them (n = 0).
      */
-    private static DurabilityRule alone(Epoch epoch, String leader, Topology before) {
+    private static QuorumRule soleMemberRule(Epoch epoch, String leader, Topology before) {
         SortedSet<String> others = new TreeSet<>(before.rule().voters());
         others.add(before.primary());
         others.remove(leader);
-        return new DurabilityRule(epoch, leader, others, 0);
+        return new QuorumRule(epoch, leader, others, 0);
     }
 
     private Found seal(
-            Journal open, Topology before, StepTimes times, DurabilityRule rule, int timeline) {
+            Journal open, Topology before, StepTimes times, QuorumRule rule, int timeline) {
         String leader = rule.primary();
         boolean stays = leader.equals(before.primary());
         if (timeline < before.timeline() || !stays && timeline == before.timeline()) {
@@ -143,27 +143,27 @@ public final class PatroniRecovery {
                     "%s accepts writes on timeline %d, which is not a successor of timeline %d of %s; see patronictl history"
                             .formatted(leader, timeline, before.timeline(), before.primary()));
         }
-        times.ended("lead", leader + " accepts writes on timeline " + timeline);
+        times.recordStepEnd("lead", leader + " accepts writes on timeline " + timeline);
         Topology next = Sealing.topology(context, rule, timeline, why(open, stays));
-        Journal told = times.into(open);
+        Journal told = times.addTo(open);
         if (stays) {
             book.seal(
                     next,
-                    told.in(RecoveryPhase.READOPTING).in(RecoveryPhase.DONE),
+                    told.withPhase(RecoveryPhase.READOPTING).withPhase(RecoveryPhase.DONE),
                     EpochRecord.Outcome.READOPTED,
                     null);
-            context.tellTopology(next);
+            context.publishTopology(next);
             context.tellAborted(
                     open, "re-adopted", leader + " is still the leader: " + open.reason());
             return new Found.Leader(next);
         }
         Fork fork = new Fork(before.timeline(), Lsn.parse("0/0"), null);
         Journal done =
-                told.choosing(new Journal.Candidate(leader, rule, fork), Map.of())
-                        .in(RecoveryPhase.SEALING)
-                        .in(RecoveryPhase.DONE);
+                told.withCandidate(new Journal.Candidate(leader, rule, fork), Map.of())
+                        .withPhase(RecoveryPhase.SEALING)
+                        .withPhase(RecoveryPhase.DONE);
         book.seal(next, done, EpochRecord.Outcome.SEALED, null);
-        Sealing.tell(context, next, done, times.millis(), toRejoin(open), next.since());
+        Sealing.publish(context, next, done, times.millis(), toRejoin(open), next.since());
         return new Found.Leader(next);
     }
 

@@ -20,14 +20,14 @@ final class PatroniSuccession {
     static Forecast.Succession of(
             ClusterSpec spec, String primary, PatroniState patroni, Evidence evidence) {
         if (patroni.paused()) {
-            return new Forecast.Succession.Nobody(PatroniFitness.paused(spec), true);
+            return new Forecast.Succession.Nobody(PatroniFitness.pausedMessage(spec), true);
         }
         List<String> able =
                 patroni.members().keySet().stream()
                         .filter(
                                 member ->
                                         eligibility(patroni, member, primary)
-                                                .seen(evidence)
+                                                .requireSeenAsStandby(evidence)
                                                 .objection()
                                                 .isEmpty())
                         .toList();
@@ -42,8 +42,8 @@ final class PatroniSuccession {
     /** Returns whether Patroni's keys allow a member to become the next primary. */
     static Eligibility eligibility(PatroniState patroni, String member, String primary) {
         PatroniMember found = patroni.members().get(member);
-        return Eligibility.member(
+        return Eligibility.fromPatroniMember(
                         member, found != null, found != null && found.candidate(), patroni.sync())
-                .after(primary);
+                .requireNotPrimary(primary);
     }
 }

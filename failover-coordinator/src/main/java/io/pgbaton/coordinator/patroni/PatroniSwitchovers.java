@@ -10,11 +10,11 @@ import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
-import io.pgbaton.coordinator.journal.JournalBook;
-import io.pgbaton.coordinator.orders.SwitchoverAnswers;
-import io.pgbaton.coordinator.recovery.GivenUp;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
+import io.pgbaton.coordinator.requests.SwitchoverAnswers;
 import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.time.Instant;
@@ -42,7 +42,7 @@ final class PatroniSwitchovers {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PatroniApi api;
     private final Patroni declared;
     private final PoolPauses pauses;
@@ -53,7 +53,7 @@ final class PatroniSwitchovers {
     PatroniSwitchovers(
             DeciderContext decider,
             RecoveryContext context,
-            JournalBook book,
+            JournalStore book,
             PatroniApi api,
             Patroni declared) {
         this.decider = decider;
@@ -70,7 +70,7 @@ final class PatroniSwitchovers {
      * Returns whether Patroni has not yet responded to the switchover request, or has refused it
      * and the journal does not say so yet.
      */
-    boolean underWay(Journal open) {
+    boolean isInProgress(Journal open) {
         return !asked.isDone() || refusal(open).isPresent();
     }
 
@@ -78,14 +78,15 @@ final class PatroniSwitchovers {
      * Handles the current switchover request while no journal is open: records the result of one
      * that has run, refuses an expired one, or checks and starts one that is due.
      */
-    void serve(Topology topology, PatroniState patroni, Judgement judgement, Evidence evidence) {
+    void handleRequest(
+            Topology topology, PatroniState patroni, Judgement judgement, Evidence evidence) {
         Optional<SwitchoverRequest> request = book.requests().switchover();
-        if (request.isEmpty() || request.get().over()) {
+        if (request.isEmpty() || request.get().hasEnded()) {
             return;
         }
         SwitchoverRequest wanted = request.get();
         if (wanted.state() == SwitchoverRequest.State.RUNNING) {
-            answers.settle(wanted, topology);
+            answers.storeResult(wanted, topology);
         } else if (wanted.expired(now())) {
             answers.refuse(
                     wanted,
@@ -112,11 +113,11 @@ final class PatroniSwitchovers {
                                 evidence,
                                 judgement,
                                 hold,
-                                decider.pools().now())
+                                decider.pools().reachabilityByPool())
                         .report(request.to());
         PatroniDrain drain = new PatroniDrain(decider, context, request);
-        report = drain.described(report);
-        if (!answers.checked(request, topology.epoch(), report)) {
+        report = drain.withDrainOptions(report);
+        if (!answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
             begin(request, report, patroni, drain);
         }
     }
@@ -132,7 +133,7 @@ final class PatroniSwitchovers {
         LOG.infof(
                 "starting switchover by Patroni from=%s to=%s author=%s",
                 from, to, request.author());
-        try (PoolPauses.Look look = pauses.look()) {
+        try (PoolPauses.PauseWatch look = pauses.startWatching()) {
             Journal planned =
                     book.succession()
                             .plan(
@@ -140,13 +141,13 @@ final class PatroniSwitchovers {
                                     from,
                                     "to " + to + ", requested by " + request.author(),
                                     now())
-                            .in(RecoveryPhase.REVOKING);
+                            .withPhase(RecoveryPhase.REVOKING);
             Journal open = book.succession().begin(planned, request, report);
             context.tellStarted(open, false);
             try {
                 drain.await(look, open.epoch(), leader.node().address());
-            } catch (GivenUp e) {
-                giveUp(open, String.valueOf(e.getMessage()));
+            } catch (SwitchoverAborted e) {
+                abort(open, String.valueOf(e.getMessage()));
                 return;
             }
             asked =
@@ -162,25 +163,25 @@ final class PatroniSwitchovers {
      * Aborts the switchover, and records the reason in the journal for the requester. Clients are
      * then resumed on the old primary.
      */
-    private void giveUp(Journal open, String why) {
+    private void abort(Journal open, String why) {
         LOG.warnf("switchover aborted epoch=%s cause=%s", open.epoch(), why);
-        book.write(open.with(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
+        book.write(open.withStep(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
     }
 
     /**
      * Records in the journal that Patroni has refused the switchover, if it has, and returns the
      * current journal.
      */
-    Journal told(Journal open) {
+    Journal recordRefusal(Journal open) {
         return refusal(open)
-                .map(why -> open.with(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)))
+                .map(why -> open.withStep(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)))
                 .map(book::write)
                 .orElse(open);
     }
 
     private Optional<String> refusal(Journal open) {
         return open.kind() == Journal.Kind.SWITCHOVER
-                        && open.givenUpFor().isEmpty()
+                        && open.abortReason().isEmpty()
                         && asked.isDone()
                         && asked.join() instanceof PatroniApi.Answer.Refused(String why)
                 ? Optional.of(why)

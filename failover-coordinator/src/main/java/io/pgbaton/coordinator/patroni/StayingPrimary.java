@@ -26,13 +26,13 @@ public final class StayingPrimary {
      *
      * @param open the journal for which the clients are paused
      */
-    public static boolean serves(
+    public static boolean canResumeClients(
             Journal open, PatroniState patroni, Judgement judgement, Instant now) {
         PatroniState.Move move = patroni.move();
         boolean asked = move != null && move.due(now);
         boolean mayBeAsked =
                 open.kind() == Journal.Kind.SWITCHOVER
-                        && open.givenUpFor().isEmpty()
+                        && open.abortReason().isEmpty()
                         && now.isBefore(open.began().plus(NOTICE));
         return !asked && !mayBeAsked && !judgement.verdict().convicts();
     }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -20,14 +20,14 @@ final class UnprovenLeaderAlert {
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Alert alert;
-    private final Since since;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
      */
     UnprovenLeaderAlert(RecoveryContext context, LongSupplier nanos) {
         this.alert = Alert.ofCluster(context, "leader-unproven");
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
@@ -37,10 +37,10 @@ final class UnprovenLeaderAlert {
      * @param forGood whether no leader will be elected without an operator; if so, the alert is
      *     raised immediately
      */
-    void look(String why, boolean forGood) {
-        Duration lasts = since.lasts(this, true);
+    void recordUnproven(String why, boolean forGood) {
+        Duration lasts = since.track(this, true);
         if (forGood || lasts.compareTo(PATIENCE) >= 0) {
-            alert.open(
+            alert.raise(
                     Severity.CRITICAL,
                     "clients are waiting for a leader that accepts writes: " + why);
         }
@@ -48,7 +48,7 @@ final class UnprovenLeaderAlert {
 
     /** Resolves the alert, because a leader has been verified. */
     void clear() {
-        since.lasts(this, null);
+        since.track(this, null);
         alert.clear();
     }
 }

@@ -54,7 +54,7 @@ public final class WriteProof implements AutoCloseable {
     }
 
     /** Checks whether the node accepts writes. */
-    public Answer ask(NodeAddress node) {
+    public Answer check(NodeAddress node) {
         try {
             Rows answer = open(node).query(QUESTION, PATIENCE);
             String segment = answer.single();
@@ -93,7 +93,7 @@ public final class WriteProof implements AutoCloseable {
             return open;
         }
         close();
-        Login login = Login.look(role, "postgres");
+        Login login = Login.readOnly(role, "postgres");
         Session fresh = dialer.connect(node, login, PATIENCE);
         session = fresh;
         asked = node;

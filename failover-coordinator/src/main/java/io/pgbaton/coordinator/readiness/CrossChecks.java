@@ -10,12 +10,12 @@ import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.readiness.AllowedDifferences;
-import io.pgbaton.operations.readiness.Defect;
-import io.pgbaton.operations.readiness.Keeper;
+import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.PoolClient;
 import io.pgbaton.operations.readiness.PoolClientAccess;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.RecentUsage;
 import io.pgbaton.operations.readiness.ReplicationLoginProbe;
 import io.pgbaton.operations.readiness.ReplicationLogins;
@@ -60,7 +60,7 @@ final class CrossChecks {
      * Tests the replication login from each of these nodes to every other one that is, or may
      * become, the primary.
      */
-    ReplicationLogins logins(Set<String> answering, String primary) {
+    ReplicationLogins testReplicationLogins(Set<String> answering, String primary) {
         List<String> nodes = List.copyOf(new TreeSet<>(answering));
         ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec, routes);
         return new ReplicationLogins(
@@ -69,7 +69,7 @@ final class CrossChecks {
                                 Gatherers.mapConcurrent(
                                         spec.nodes().size(),
                                         source ->
-                                                probe.from(
+                                                probe.probeFrom(
                                                         source, targets(nodes, source, primary))))
                         .flatMap(List::stream)
                         .toList());
@@ -96,15 +96,15 @@ final class CrossChecks {
      * @param nodes the nodes that have just responded
      * @param afresh whether an operation waits for the result, so that nothing cached may be used
      */
-    Readiness differences(Map<String, NodeProfile> nodes, String primary, boolean afresh) {
+    Readiness findDifferences(Map<String, NodeProfile> nodes, String primary, boolean afresh) {
         NodeProfile profile = nodes.get(primary);
         if (profile == null) {
             return Readiness.GOOD;
         }
         if (afresh) {
-            usage.forget();
+            usage.clear();
         }
-        return new StandbyComparison(Keeper.PGBATON, spec, AllowedDifferences.of(spec), usage)
+        return new StandbyComparison(ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), usage)
                 .of(nodes)
                 .and(new Readiness(refusedClients(primary, profile)));
     }
@@ -125,7 +125,7 @@ final class CrossChecks {
                                 seen.pool(),
                                 client.database(),
                                 client.user(),
-                                direct ? address(client.address()) : null,
+                                direct ? parseAddress(client.address()) : null,
                                 client.tls()),
                         (one, other) -> one.address() == null ? other : one);
             }
@@ -134,7 +134,7 @@ final class CrossChecks {
     }
 
     /** Parses an IP address. Returns null if there is none, as for a Unix socket. */
-    private static @Nullable InetAddress address(@Nullable String text) {
+    private static @Nullable InetAddress parseAddress(@Nullable String text) {
         try {
             return text == null ? null : InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException e) {
@@ -142,12 +142,12 @@ final class CrossChecks {
         }
     }
 
-    private List<Defect> refusedClients(String primary, NodeProfile profile) {
+    private List<ReadinessFinding> refusedClients(String primary, NodeProfile profile) {
         List<PoolClient> clients = poolClients();
         if (clients.isEmpty()) {
             return List.of();
         }
-        Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
+        Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session =
                 dialer.connect(spec.nodeOrThrow(primary).address(), login, PATIENCE)) {
             return new PoolClientAccess(spec, profile).read(session, PATIENCE, primary, clients);

@@ -8,11 +8,11 @@ import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.PoolObserved;
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.NodeFitness;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +78,9 @@ public final class ReadinessWatch {
      * @param tried the defects that the last rehearsal found on the node
      * @param missed the number of checks that the node has not answered since
      */
-    private record Seen(@Nullable NodeFitness fitness, List<Defect> tried, int missed) {
+    private record Seen(@Nullable NodeFitness fitness, List<ReadinessFinding> tried, int missed) {
 
-        Seen refusing(Defect defect) {
+        Seen refusing(ReadinessFinding defect) {
             return new Seen(fitness, List.of(defect), 0);
         }
 
@@ -95,7 +95,7 @@ public final class ReadinessWatch {
         Seen missedAgain() {
             NodeFitness known = fitness;
             if (known != null && missed >= GONE) {
-                known = known.away();
+                known = known.asUnreachable();
             }
             return new Seen(known, tried, missed + 1);
         }
@@ -125,21 +125,21 @@ public final class ReadinessWatch {
     }
 
     /** Returns the result of the last readiness check. */
-    public Readiness now() {
+    public Readiness lastResult() {
         return last.readiness();
     }
 
     /** Returns a forecast of the next failover, corrected by the last readiness check. */
-    public Forecast.Succession qualified(Forecast.Succession succession) {
+    public Forecast.Succession adjustForecast(Forecast.Succession succession) {
         Found found = last;
-        return Forecast.qualified(succession, found.readiness(), found.logins());
+        return Forecast.adjustForReadiness(succession, found.readiness(), found.logins());
     }
 
     /**
      * Returns whether a check has run since this method was first called with the given request. If
      * not, requests one.
      */
-    public boolean isNewerThan(Object asked) {
+    public boolean hasCheckedSince(Object asked) {
         if (!asked.equals(question)) {
             question = asked;
             askedAt = nanos.getAsLong();
@@ -159,7 +159,7 @@ public final class ReadinessWatch {
      * @param promise the sealed epoch, with the decider's token
      * @param primary the sealed epoch's primary
      */
-    public void look(Promise promise, String primary) {
+    public void check(Promise promise, String primary) {
         long began = nanos.getAsLong();
         boolean awaited = wanted;
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
@@ -172,11 +172,11 @@ public final class ReadinessWatch {
                                 seen.compute(
                                         node.name(),
                                         (name, before) ->
-                                                look(node, before, rehearsal, answering)));
+                                                check(node, before, rehearsal, answering)));
             }
         }
         Map<String, NodeFitness> nodes = new TreeMap<>();
-        List<Defect> tried = new ArrayList<>();
+        List<ReadinessFinding> tried = new ArrayList<>();
         new TreeMap<>(seen)
                 .forEach(
                         (name, now) -> {
@@ -185,10 +185,10 @@ public final class ReadinessWatch {
                             }
                             tried.addAll(now.tried());
                         });
-        ReplicationLogins logins = across.logins(answering.keySet(), primary);
+        ReplicationLogins logins = across.testReplicationLogins(answering.keySet(), primary);
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
-                        .and(across.differences(answering, primary, awaited));
+                        .and(across.findDifferences(answering, primary, awaited));
         Readiness before = last.readiness();
         tell(before, found);
         boolean calm = found.defects().isEmpty() && before.defects().isEmpty();
@@ -202,18 +202,18 @@ public final class ReadinessWatch {
                 alert.clear();
             }
         } else if (!before.defects().isEmpty()) {
-            alert.open(
+            alert.raise(
                     before.isCritical() && found.isCritical()
                             ? Severity.CRITICAL
                             : Severity.WARNING,
-                    String.join("; ", found.told()));
+                    String.join("; ", found.messages()));
         }
     }
 
     /**
      * Checks one node. A node that is down is not reported here, because other alerts cover that.
      */
-    private Seen look(
+    private Seen check(
             ClusterSpec.Node node,
             @Nullable Seen before,
             Rehearsal rehearsal,
@@ -224,27 +224,27 @@ public final class ReadinessWatch {
             answering.put(node.name(), fitness.profile());
             known = new Seen(fitness, known.tried(), 0);
             // Skip the rehearsal if privileges are missing: its failure is already known.
-            List<Defect> tried =
+            List<ReadinessFinding> tried =
                     known.lacksRights()
                             ? List.of()
-                            : rehearsal.on(node.name()).orElse(known.tried());
+                            : rehearsal.rehearse(node.name()).orElse(known.tried());
             return new Seen(known.fitness(), tried, 0);
         } catch (NodeException e) {
             return switch (e.kind()) {
                 case REJECTED, NOT_DIALLED -> known.refusing(shut(node.name(), e));
-                case SQL -> known.refusing(rehearsal.refusal(node.name(), e));
+                case SQL -> known.refusing(rehearsal.rejectionDefect(node.name(), e));
                 default -> known.missedAgain();
             };
         }
     }
 
-    private Defect shut(String node, NodeException e) {
+    private ReadinessFinding shut(String node, NodeException e) {
         String user = context.spec().credentials().control().user();
-        return Defect.stuck(
-                node, "role %s cannot log in: %s%s".formatted(user, e.getMessage(), cure(e)));
+        return ReadinessFinding.stuck(
+                node, "role %s cannot log in: %s%s".formatted(user, e.getMessage(), remedy(e)));
     }
 
-    private static String cure(NodeException e) {
+    private static String remedy(NodeException e) {
         return TOO_MANY.equals(e.sqlState())
                 ? "; if max_connections is reached, new clients are rejected too: terminate idle sessions (pg_stat_activity) or raise the limit, and set reserved_connections = 1"
                 : "";

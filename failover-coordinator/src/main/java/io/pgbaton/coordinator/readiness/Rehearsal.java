@@ -3,15 +3,15 @@ package io.pgbaton.coordinator.readiness;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.recovery.Marking;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.Positions;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Revocation;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,12 +71,12 @@ public final class Rehearsal {
      *     session is changing the node
      * @throws NodeException if the node does not respond
      */
-    public Optional<List<Defect>> on(String node) throws NodeException {
-        try (ControlSession control = access.controlIfFree(node).orElse(null)) {
+    public Optional<List<ReadinessFinding>> rehearse(String node) throws NodeException {
+        try (ControlSession control = access.openControlIfFree(node).orElse(null)) {
             return control == null
                     ? Optional.empty()
-                    : Optional.of(on(node, control).stream().toList());
-        } catch (PromiseForbids e) {
+                    : Optional.of(rehearse(node, control).stream().toList());
+        } catch (HigherPromiseException e) {
             // If the higher promise persists, it is reported as etcd-behind.
             return Optional.empty();
         }
@@ -86,45 +86,46 @@ public final class Rehearsal {
      * Rethrows the exception unless it is an SQL error. A timeout or a terminated session is not a
      * defect of the node.
      */
-    private static void requireRefusal(NodeException e) throws NodeException {
+    private static void rethrowUnlessSqlError(NodeException e) throws NodeException {
         if (e.kind() != NodeException.Kind.SQL) {
             throw e;
         }
     }
 
-    private Optional<Defect> on(String node, ControlSession control) throws NodeException {
+    private Optional<ReadinessFinding> rehearse(String node, ControlSession control)
+            throws NodeException {
         try {
             for (String statement : STATEMENTS) {
                 control.execute("explain " + statement);
             }
         } catch (NodeException e) {
-            requireRefusal(e);
-            return Optional.of(refusal(node, e));
+            rethrowUnlessSqlError(e);
+            return Optional.of(rejectionDefect(node, e));
         }
         try {
             control.rewritePromise();
         } catch (NodeException e) {
-            requireRefusal(e);
+            rethrowUnlessSqlError(e);
             return Optional.of(
                     refused(
                             node,
                             e,
                             "cannot store a setting with ALTER SYSTEM, which every failover needs",
-                            cure(e)));
+                            remedy(e)));
         }
         // Open as many connections at once as a revocation does.
-        try (Session replication = access.replication(node);
-                Session look = access.look(node)) {
-            replication.query("IDENTIFY_SYSTEM", control.step());
-            if (look.query("select pg_is_in_recovery()", control.step()).isTrue()
+        try (Session replication = access.openReplication(node);
+                Session look = access.openUnlocked(node)) {
+            replication.query("IDENTIFY_SYSTEM", control.statementTimeout());
+            if (look.query("select pg_is_in_recovery()", control.statementTimeout()).isTrue()
                     || !node.equals(primary)) {
                 return Optional.empty();
             }
         }
         try {
-            new Marking(access).again(control, epoch);
+            new Marking(access).rewrite(control, epoch);
         } catch (NodeException e) {
-            requireRefusal(e);
+            rethrowUnlessSqlError(e);
             // A full disk and a read-only primary are reported by their own verdicts.
             if (!DISK_FULL.equals(e.sqlState()) && !READ_ONLY.equals(e.sqlState())) {
                 return Optional.of(
@@ -139,7 +140,7 @@ public final class Rehearsal {
     }
 
     /** Returns the defect for a node that has rejected a statement that every failover needs. */
-    public Defect refusal(String node, NodeException e) {
+    public ReadinessFinding rejectionDefect(String node, NodeException e) {
         String user = access.spec().credentials().control().user();
         return refused(
                 node,
@@ -150,12 +151,12 @@ public final class Rehearsal {
                         : "run the grants again on the primary");
     }
 
-    private Defect refused(String node, NodeException e, String what, String cure) {
+    private ReadinessFinding refused(String node, NodeException e, String what, String cure) {
         String said = String.valueOf(e.getMessage()).replace(access.address(node) + ": ", "");
-        return Defect.stuck(node, what + " (" + said + "): " + cure);
+        return ReadinessFinding.stuck(node, what + " (" + said + "): " + cure);
     }
 
-    private static String cure(NodeException e) {
+    private static String remedy(NodeException e) {
         return switch (String.valueOf(e.sqlState())) {
             case "0A000" -> "set allow_alter_system = on in its postgresql.conf, and reload";
             case DISK_FULL -> "free space on the disk of its data directory";

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -33,7 +33,7 @@ public final class SealDiagnosis {
 
     private final ClusterSpec spec;
     private final ReplicationLoginProbe probe;
-    private final Since since;
+    private final Timers since;
     private final Set<Route> running = ConcurrentHashMap.newKeySet();
     private final Map<Route, LoginAttempt> results = new ConcurrentHashMap<>();
 
@@ -44,7 +44,7 @@ public final class SealDiagnosis {
     public SealDiagnosis(RecoveryContext context, LongSupplier nanos) {
         this.spec = context.spec();
         this.probe = new ReplicationLoginProbe(context.dialer(), spec, context.routes());
-        this.since = new Since(nanos);
+        this.since = new Timers(nanos);
     }
 
     /**
@@ -53,15 +53,15 @@ public final class SealDiagnosis {
      *
      * @param journal the journal at the start of the attempt
      */
-    public Outcome explained(Journal journal, Outcome outcome) {
-        String primary = awaitedBy(journal);
+    public Outcome withDiagnosis(Journal journal, Outcome outcome) {
+        String primary = waitingNode(journal);
         if (primary == null
                 || !(outcome instanceof Outcome.Open open)
                 || open.veto() != Veto.TOO_FEW_REACHABLE) {
             return outcome;
         }
         results.keySet().removeIf(route -> !route.epoch().equals(journal.epoch()));
-        boolean due = since.due(this, AGAIN);
+        boolean due = since.claimIfDue(this, AGAIN);
         SortedMap<String, String> failures = new TreeMap<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             Route route = new Route(journal.epoch(), node.name(), primary);
@@ -89,7 +89,7 @@ public final class SealDiagnosis {
     }
 
     /** Returns the node that waits for standbys in the journal's phase, or null if none does. */
-    private static @Nullable String awaitedBy(Journal journal) {
+    private static @Nullable String waitingNode(Journal journal) {
         Journal.Candidate candidate = journal.candidate();
         if (journal.phase() == RecoveryPhase.READOPTING) {
             return journal.oldPrimary();
@@ -101,7 +101,7 @@ public final class SealDiagnosis {
 
     private void test(Route route) {
         try {
-            results.put(route, probe.from(route.from(), List.of(route.to())).getFirst());
+            results.put(route, probe.probeFrom(route.from(), List.of(route.to())).getFirst());
         } finally {
             running.remove(route);
         }

@@ -1,18 +1,18 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.adoption.AdoptionSurvey;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class Adoption {
     private static final int TRIES = 3;
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
 
     /**
      * Repoints one voter to the primary. Returns null on success, and otherwise the reason for the
@@ -56,7 +56,7 @@ public final class Adoption {
         @Nullable String send(String voter) throws NodeException;
     }
 
-    public Adoption(RecoveryContext context, JournalBook book) {
+    public Adoption(RecoveryContext context, JournalStore book) {
         this.context = context;
         this.book = book;
     }
@@ -71,9 +71,9 @@ public final class Adoption {
             case AdoptionPlan.Refused(String reason, Map<String, String> nodes) ->
                     new Outcome.Refused(Veto.NOT_ADOPTABLE, nodes);
             case AdoptionPlan.Feasible feasible -> {
-                Outcome outcome = standing(feasible, FIRST, book::adopt);
+                Outcome outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);
                 for (int tried = 1; outcome instanceof Outcome.Refused && tried < TRIES; tried++) {
-                    outcome = standing(feasible, FIRST, book::adopt);
+                    outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);
                 }
                 yield outcome;
             }
@@ -86,10 +86,10 @@ public final class Adoption {
      *
      * @param by the operator who consented
      */
-    public Outcome goOn(String by) {
+    public Outcome resume(String by) {
         AdoptionPlan plan = above(context.spec());
         return plan instanceof AdoptionPlan.Feasible feasible
-                ? compared(feasible, "continued by `pgbaton apply --recover`, by " + by)
+                ? adoptWithComparing(feasible, "continued by `pgbaton apply --recover`, by " + by)
                 : refused(plan);
     }
 
@@ -100,21 +100,22 @@ public final class Adoption {
      * @param nodes the cluster without the nodes that the requester declared gone
      * @param without the nodes that still have the data from before the restore
      */
-    public Outcome goOn(Restoration order, ClusterSpec nodes, Collection<String> without) {
+    public Outcome resume(Restoration order, ClusterSpec nodes, Collection<String> without) {
         Instant until = order.until();
         AdoptionPlan plan = above(nodes);
         if (!(plan instanceof AdoptionPlan.Feasible feasible)) {
             return refused(plan);
         }
         String moment = until == null ? "the newest backup" : until.toString();
-        return standing(
+        return adoptWithoutComparing(
                 feasible,
                 "restored to %s by %s".formatted(moment, order.author()),
-                topology -> book.restored(topology, order, without));
+                topology -> book.adoptAfterRestore(topology, order, without));
     }
 
     private AdoptionPlan above(ClusterSpec nodes) {
-        return AdoptionSurvey.above(book.newest().epoch(), nodes, context.dialer(), FIRST_LOOK);
+        return AdoptionSurvey.surveyAboveEpoch(
+                book.highestPossiblePromise().epoch(), nodes, context.dialer(), FIRST_LOOK);
     }
 
     private static Outcome refused(AdoptionPlan plan) {
@@ -127,18 +128,19 @@ public final class Adoption {
      * comparing their WAL. A standby that already follows through this epoch's slot is not
      * repointed.
      */
-    private Outcome standing(AdoptionPlan.Feasible plan, String why, Consumer<Topology> sealing) {
-        DurabilityRule rule = plan.rule();
+    private Outcome adoptWithoutComparing(
+            AdoptionPlan.Feasible plan, String why, Consumer<Topology> sealing) {
+        QuorumRule rule = plan.rule();
         NodeAccess access = access(rule);
-        try (ControlSession primary = access.control(rule.primary())) {
+        try (ControlSession primary = access.openControl(rule.primary())) {
             return take(
                     access,
                     primary,
                     plan,
                     voter -> {
-                        try (ControlSession standby = access.control(voter)) {
+                        try (ControlSession standby = access.openControl(voter)) {
                             standby.raisePromise();
-                            if (!new Repointing(access).follows(standby, rule)) {
+                            if (!new Repointing(access).isRepointed(standby, rule)) {
                                 new Repointing(access).repoint(standby, rule, null);
                             }
                             return null;
@@ -146,7 +148,7 @@ public final class Adoption {
                     },
                     why,
                     sealing);
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return refused(rule, String.valueOf(e.getMessage()));
         }
     }
@@ -155,13 +157,13 @@ public final class Adoption {
      * Adopts a cluster whose standbys may have no upstream or may have diverged. Each is revoked
      * and compared with the primary before it is repointed (I13).
      */
-    private Outcome compared(AdoptionPlan.Feasible plan, String why) {
-        DurabilityRule rule = plan.rule();
+    private Outcome adoptWithComparing(AdoptionPlan.Feasible plan, String why) {
+        QuorumRule rule = plan.rule();
         NodeAccess access = access(rule);
-        try (ControlSession primary = access.control(rule.primary());
-                Session replication = access.replication(rule.primary())) {
+        try (ControlSession primary = access.openControl(rule.primary());
+                Session replication = access.openReplication(rule.primary())) {
             Followers followers =
-                    Followers.ofStanding(
+                    Followers.forRunningPrimary(
                             access, rule, new Positions(primary, replication), Map.of());
             return take(
                     access,
@@ -169,7 +171,7 @@ public final class Adoption {
                     plan,
                     voter -> {
                         try {
-                            NotRepointed objection = followers.revokeAndSend(voter);
+                            NotRepointed objection = followers.revokeAndRepoint(voter);
                             return objection == null ? null : objection.why();
                         } catch (NotRevoked e) {
                             return e.getMessage();
@@ -177,12 +179,12 @@ public final class Adoption {
                     },
                     why,
                     book::adopt);
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return refused(rule, String.valueOf(e.getMessage()));
         }
     }
 
-    private NodeAccess access(DurabilityRule rule) {
+    private NodeAccess access(QuorumRule rule) {
         return context.access(new Promise(rule.epoch(), book.token()));
     }
 
@@ -194,10 +196,10 @@ public final class Adoption {
             String why,
             Consumer<Topology> sealing)
             throws NodeException {
-        DurabilityRule rule = plan.rule();
+        QuorumRule rule = plan.rule();
         Arming arming = new Arming(access);
         primary.raisePromise();
-        arming.slots(primary, rule);
+        arming.recreateEpochSlots(primary, rule);
         for (String voter : rule.voters()) {
             String objection = sending.send(voter);
             if (objection != null) {
@@ -205,22 +207,22 @@ public final class Adoption {
             }
         }
         Confirmation confirmation = new Confirmation(access);
-        if (!confirmation.streaming(primary, rule.voters())) {
+        if (!confirmation.awaitStreaming(primary, rule.voters())) {
             return refused(
                     rule,
                     "the standbys did not start streaming under their node names (application_name) in time");
         }
         if (rule.synchronous()
                 && WaitProof.needed(primary)
-                && !new WaitProof(access).holds(primary)) {
-            WaitProof.giveUp(primary);
+                && !new WaitProof(access).blockCommitsAndVerifyWait(primary)) {
+            WaitProof.resetStandbyNames(primary);
             return refused(
                     rule,
                     "synchronous replication did not take effect in time (a test commit did not wait for a standby); check whether the checkpointer is busy");
         }
         arming.arm(primary, rule);
         Lsn marker = new Marking(access).write(primary, rule);
-        if (!confirmation.flushedByAll(primary, rule.voters(), marker)) {
+        if (!confirmation.awaitFlushedByAll(primary, rule.voters(), marker)) {
             return refused(
                     rule,
                     "the marker of epoch "
@@ -229,11 +231,11 @@ public final class Adoption {
         }
         Topology topology = Sealing.topology(context, rule, plan.timeline(), why);
         sealing.accept(topology);
-        context.tellTopology(topology);
+        context.publishTopology(topology);
         return new Outcome.Sealed(topology);
     }
 
-    private static Outcome refused(DurabilityRule rule, String why) {
+    private static Outcome refused(QuorumRule rule, String why) {
         Veto veto = rule.epoch().equals(Epoch.FIRST) ? Veto.NOT_ADOPTABLE : Veto.ETCD_BEHIND;
         return new Outcome.Refused(veto, Map.of(rule.primary(), why));
     }

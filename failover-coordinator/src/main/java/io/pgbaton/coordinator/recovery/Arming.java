@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -31,18 +31,18 @@ public final class Arming {
      * Sets up the epoch's slots and applies the quorum rule, and waits until the node has loaded
      * the new settings.
      */
-    void arm(ControlSession control, DurabilityRule rule) throws NodeException {
-        slots(control, rule);
-        names(control, rule);
+    void arm(ControlSession control, QuorumRule rule) throws NodeException {
+        recreateEpochSlots(control, rule);
+        applyQuorumRule(control, rule);
     }
 
     /**
      * Prepares a candidate for promotion. The settings are written first and checked last, so that
      * the other work in this session overlaps with the postmaster's reload.
      */
-    void armCandidate(ControlSession control, DurabilityRule rule) throws NodeException {
+    void armCandidate(ControlSession control, QuorumRule rule) throws NodeException {
         write(control, rule);
-        slots(control, rule);
+        recreateEpochSlots(control, rule);
         Marking.commitLocally(control);
         awaitLoaded(control, rule);
     }
@@ -51,16 +51,16 @@ public final class Arming {
      * Sets {@code synchronous_standby_names} to the quorum rule, turns {@code
      * default_transaction_read_only} off, and waits until both are loaded.
      */
-    public void names(ControlSession control, DurabilityRule rule) throws NodeException {
+    public void applyQuorumRule(ControlSession control, QuorumRule rule) throws NodeException {
         write(control, rule);
         awaitLoaded(control, rule);
     }
 
-    private static void write(ControlSession control, DurabilityRule rule) throws NodeException {
+    private static void write(ControlSession control, QuorumRule rule) throws NodeException {
         control.raisePromise();
         Map<String, String> files = control.fileSettings(NAMES, READ_ONLY);
-        if (!rule.names().value().equals(files.get(NAMES))) {
-            control.set(NAMES, rule.names().value());
+        if (!rule.standbyNames().value().equals(files.get(NAMES))) {
+            control.set(NAMES, rule.standbyNames().value());
         }
         if (!"off".equals(files.getOrDefault(READ_ONLY, "off"))) {
             control.set(READ_ONLY, "off");
@@ -68,10 +68,10 @@ public final class Arming {
         control.reload();
     }
 
-    private void awaitLoaded(ControlSession control, DurabilityRule rule) throws NodeException {
+    private void awaitLoaded(ControlSession control, QuorumRule rule) throws NodeException {
         String loaded =
                 "select current_setting('synchronous_standby_names') = "
-                        + Sql.literal(rule.names().value())
+                        + Sql.literal(rule.standbyNames().value())
                         + " and current_setting('default_transaction_read_only') = 'off'";
         if (!Poll.within(access.timing().step()).until(() -> control.execute(loaded).isTrue())) {
             throw new NodeException(
@@ -86,12 +86,12 @@ public final class Arming {
      * inactive slots of other epochs and of nodes that are no longer declared, because they retain
      * WAL needlessly and count against {@code max_replication_slots}.
      */
-    public void slots(ControlSession control, DurabilityRule rule) throws NodeException {
+    public void recreateEpochSlots(ControlSession control, QuorumRule rule) throws NodeException {
         dropOthers(control, slotsOf(rule, access.spec().allNodes()));
-        makeSlots(control, rule);
+        createSlots(control, rule);
     }
 
-    private static List<String> slotsOf(DurabilityRule rule, List<ClusterSpec.Node> nodes) {
+    private static List<String> slotsOf(QuorumRule rule, List<ClusterSpec.Node> nodes) {
         return nodes.stream()
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(rule.primary()))
@@ -112,7 +112,7 @@ public final class Arming {
      * site's nodes are created later, so that a recovery never fails because they would exceed
      * {@code max_replication_slots}.
      */
-    private void makeSlots(ControlSession control, DurabilityRule rule) throws NodeException {
+    private void createSlots(ControlSession control, QuorumRule rule) throws NodeException {
         control.execute(
                 "select pg_create_physical_replication_slot(slot, true) from unnest(array["
                         + slotsOf(rule, access.spec().nodes()).stream()

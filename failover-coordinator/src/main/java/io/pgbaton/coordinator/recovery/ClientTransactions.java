@@ -34,7 +34,7 @@ public final class ClientTransactions {
      */
     public ClientTransactions(Query query, List<String> ownRoles) {
         this.query = query;
-        this.clients = clients(ownRoles);
+        this.clients = clientSessionsSql(ownRoles);
     }
 
     /** Returns the roles that pgbaton uses in a streaming cluster. */
@@ -43,7 +43,7 @@ public final class ClientTransactions {
     }
 
     /** Returns the FROM and WHERE clauses that select the clients' sessions. */
-    static String clients(List<String> ownRoles) {
+    static String clientSessionsSql(List<String> ownRoles) {
         return " from "
                 + ServerProcesses.ALL
                 + " where backend_type = 'client backend'"
@@ -65,7 +65,7 @@ public final class ClientTransactions {
     }
 
     /** Returns whether all transactions that had begun by the given time have ended. */
-    public boolean ended(String begunBy) throws NodeException {
+    public boolean haveEnded(String begunBy) throws NodeException {
         return query.run("select not exists (select" + running(begunBy) + ")").isTrue();
     }
 
@@ -104,7 +104,7 @@ public final class ClientTransactions {
      * Returns the message for aborting a switchover because transactions that had begun by the
      * given time are still running.
      */
-    public String blocking(String begunBy) throws NodeException {
+    public String blockingMessage(String begunBy) throws NodeException {
         return "a transaction is still running: " + describe(begunBy).orElse("it has just ended");
     }
 
@@ -122,7 +122,7 @@ public final class ClientTransactions {
     }
 
     /** Returns whether a superuser has a running transaction that had begun by the given time. */
-    boolean ofSuperuser(String begunBy) throws NodeException {
+    boolean hasSuperuserTransaction(String begunBy) throws NodeException {
         return query.run(
                         "select exists (select"
                                 + running(begunBy)

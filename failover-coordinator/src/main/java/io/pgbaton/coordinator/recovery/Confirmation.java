@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Sql;
@@ -21,7 +21,7 @@ public final class Confirmation {
     }
 
     /** Waits until all these standbys stream under their own names. Returns false on timeout. */
-    public boolean streaming(ControlSession primary, Collection<String> names)
+    public boolean awaitStreaming(ControlSession primary, Collection<String> names)
             throws NodeException {
         return until(
                 primary,
@@ -38,7 +38,7 @@ public final class Confirmation {
      * consumer or a backup, are ignored: they release no commits, because the {@code
      * synchronous_standby_names} that their walsender has loaded does not list them.
      */
-    boolean flushedByAll(ControlSession primary, Collection<String> names, Lsn marker)
+    boolean awaitFlushedByAll(ControlSession primary, Collection<String> names, Lsn marker)
             throws NodeException {
         return until(
                 primary,
@@ -50,7 +50,7 @@ public final class Confirmation {
                         + Sql.literal(marker.toString())
                         + "::pg_lsn), false) from pg_stat_replication"
                         + " where application_name <> 'pgbaton-look' and "
-                        + counts(names));
+                        + mayReleaseCommitSql(names));
     }
 
     /**
@@ -58,7 +58,7 @@ public final class Confirmation {
      * of start times because the server's clock may jump. A walsender that is forked later inherits
      * the postmaster's settings.
      */
-    public String walsenders(ControlSession primary) throws NodeException {
+    public String walsenderPids(ControlSession primary) throws NodeException {
         return String.valueOf(
                 primary.execute(
                                 "select coalesce(string_agg(pid::text, ','), '0')"
@@ -77,18 +77,18 @@ public final class Confirmation {
      *
      * @param named the standbys listed in the old or the new rule; others need not report a
      *     position
-     * @param connected the result of {@link #walsenders} after the new value was loaded
+     * @param connected the result of {@link #walsenderPids} after the new value was loaded
      */
-    public boolean confirmed(
+    public boolean confirmOrTerminateLaggards(
             ControlSession primary,
-            DurabilityRule rule,
+            QuorumRule rule,
             Collection<String> named,
             Lsn marker,
             String connected)
             throws NodeException {
         String lags =
                 "application_name <> 'pgbaton-look' and "
-                        + counts(named)
+                        + mayReleaseCommitSql(named)
                         + " and pid in ("
                         + connected
                         + ") and not coalesce(flush_lsn >= "
@@ -118,7 +118,7 @@ public final class Confirmation {
      * walsender computes its {@code sync_priority} from the {@code synchronous_standby_names} that
      * it has loaded itself (SyncRepInitConfig; SyncRepReleaseWaiters does nothing at priority 0).
      */
-    private static String counts(Collection<String> named) {
+    private static String mayReleaseCommitSql(Collection<String> named) {
         return "(sync_priority > 0 or application_name in " + Sql.literals(named) + ")";
     }
 

@@ -10,16 +10,16 @@ public record Deadline(long nanos) {
     }
 
     public boolean passed() {
-        return leftNanos() < 0;
+        return remainingNanos() < 0;
     }
 
     /** Returns the remaining time, which is negative once the deadline has passed. */
-    long leftNanos() {
+    long remainingNanos() {
         return nanos - System.nanoTime();
     }
 
     /** Returns a poller that checks a condition until this deadline, and at least once. */
     public Poll poll() {
-        return Poll.within(Duration.ofNanos(leftNanos()));
+        return Poll.within(Duration.ofNanos(remainingNanos()));
     }
 }

@@ -37,7 +37,7 @@ final class EarlyFence implements AutoCloseable {
         if (candidate != null && candidate.node().equals(journal.oldPrimary())) {
             return new EarlyFence(Optional.empty());
         }
-        EarlyFence fence = new EarlyFence(FenceCommand.due(access.spec(), journal, first));
+        EarlyFence fence = new EarlyFence(FenceCommand.ifConfigured(access.spec(), journal, first));
         fence.command.ifPresent(FenceCommand::start);
         if (journal.phase() != RecoveryPhase.READOPTING) {
             Thread.ofVirtual()
@@ -66,7 +66,7 @@ final class EarlyFence implements AutoCloseable {
      * Waits until the SQL fence has finished its attempt. A new control session on the old primary
      * would otherwise terminate the fence's session.
      */
-    void awaitLooked() {
+    void awaitSqlFenceFinished() {
         looked.join();
     }
 
@@ -74,9 +74,9 @@ final class EarlyFence implements AutoCloseable {
      * Stops the SQL fence and kills {@code fence.command}, because the old primary is to be
      * re-adopted.
      */
-    void withdraw() {
+    void cancel() {
         close();
-        command.ifPresent(FenceCommand::withdraw);
+        command.ifPresent(FenceCommand::cancel);
     }
 
     /**

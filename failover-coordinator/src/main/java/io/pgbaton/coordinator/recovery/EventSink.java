@@ -17,7 +17,7 @@ public interface EventSink {
     /**
      * Returns why events are not reaching Kafka, with the remedy, or empty if there is no problem.
      */
-    default Optional<String> trouble() {
+    default Optional<String> deliveryError() {
         return Optional.empty();
     }
 }

@@ -31,7 +31,7 @@ final class FenceCommand {
      *     later run (by another decider, or in an epoch that replaces an abandoned one), because
      *     the old primary may have been brought back as a voter or for re-adoption
      */
-    static Optional<FenceCommand> due(ClusterSpec spec, Journal journal, boolean first) {
+    static Optional<FenceCommand> ifConfigured(ClusterSpec spec, Journal journal, boolean first) {
         ClusterSpec.Command command = spec.fence();
         if (command == null
                 || !first
@@ -58,7 +58,7 @@ final class FenceCommand {
     /**
      * Kills the command or prevents it from starting, because the old primary is to be re-adopted.
      */
-    void withdraw() {
-        command.withdraw();
+    void cancel() {
+        command.cancel();
     }
 }

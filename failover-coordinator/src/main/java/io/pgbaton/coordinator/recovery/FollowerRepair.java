@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.ControlSession;
@@ -41,15 +41,15 @@ public final class FollowerRepair {
      *     paused
      */
     public @Nullable NotRepointed repair(String node, Consumer<HeldStandby> ifHeld) {
-        DurabilityRule rule = topology.rule();
-        DurabilityRule ofEpoch =
-                new DurabilityRule(topology.epoch(), rule.primary(), rule.voters(), rule.n());
+        QuorumRule rule = topology.rule();
+        QuorumRule ofEpoch =
+                new QuorumRule(topology.epoch(), rule.primary(), rule.voters(), rule.n());
         try {
             Lineage line;
-            try (ControlSession primary = primary(rule.primary(), node);
-                    Session replication = access.replication(rule.primary())) {
+            try (ControlSession primary = openPrimarySession(rule.primary(), node);
+                    Session replication = access.openReplication(rule.primary())) {
                 LostSlot slot = new LostSlot(access, ofEpoch);
-                if (slot.keepsApart(primary, node)) {
+                if (slot.needsRecloneElseDropSlot(primary, node)) {
                     return new NotRepointed(
                             "needs WAL that "
                                     + rule.primary()
@@ -58,12 +58,12 @@ public final class FollowerRepair {
                                     + ")",
                             Rejoin.How.RECLONED);
                 }
-                new Arming(access).slots(primary, ofEpoch);
-                line = Followers.standing(new Positions(primary, replication));
+                new Arming(access).recreateEpochSlots(primary, ofEpoch);
+                line = Followers.lineageOfRunningPrimary(new Positions(primary, replication));
             }
-            return new Followers(access, ofEpoch, line, Map.of()).revokeAndSend(node, ifHeld);
+            return new Followers(access, ofEpoch, line, Map.of()).revokeAndRepoint(node, ifHeld);
         } catch (NodeException | NotRevoked | RuntimeException e) {
-            return NotRepointed.passing(String.valueOf(e.getMessage()));
+            return NotRepointed.transientReason(String.valueOf(e.getMessage()));
         }
     }
 
@@ -71,9 +71,9 @@ public final class FollowerRepair {
      * Opens a locked session to the primary. For the repair of a node at the other site, fails if
      * the lock is taken instead of terminating the session that holds it.
      */
-    private ControlSession primary(String primary, String node) throws NodeException {
-        return access.spec().isFar(node)
-                ? access.controlIfFree(primary)
+    private ControlSession openPrimarySession(String primary, String node) throws NodeException {
+        return access.spec().isRemote(node)
+                ? access.openControlIfFree(primary)
                         .orElseThrow(
                                 () ->
                                         new NodeException(
@@ -81,6 +81,6 @@ public final class FollowerRepair {
                                                 null,
                                                 "another session holds the control lock on "
                                                         + primary))
-                : access.control(primary);
+                : access.openControl(primary);
     }
 }

@@ -1,16 +1,16 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.StepGuard;
-import io.pgbaton.coordinator.domain.Line;
 import io.pgbaton.coordinator.domain.Lineage;
+import io.pgbaton.coordinator.domain.WalHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Followers {
 
     private final NodeAccess access;
-    private final DurabilityRule rule;
+    private final QuorumRule rule;
     private final Lineage lineage;
     private final Map<String, String> restoreCommands;
     private final RepointPreparation preparation;
@@ -50,29 +50,35 @@ final class Followers {
      */
     Followers(
             NodeAccess access,
-            DurabilityRule rule,
+            QuorumRule rule,
             Lineage lineage,
             Map<String, String> restoreCommands) {
-        this(access, rule, lineage, restoreCommands, RepointPreparation.later(access, rule), null);
+        this(
+                access,
+                rule,
+                lineage,
+                restoreCommands,
+                RepointPreparation.onDemand(access, rule),
+                null);
     }
 
     /**
      * Creates the step for a primary that is already running and keeps writing WAL. Its position is
      * read again if a revoked standby turns out to be ahead of the earlier reading.
      */
-    static Followers ofStanding(
+    static Followers forRunningPrimary(
             NodeAccess access,
-            DurabilityRule rule,
+            QuorumRule rule,
             Positions primary,
             Map<String, String> restoreCommands)
             throws NodeException {
         return new Followers(
                 access,
                 rule,
-                standing(primary),
+                lineageOfRunningPrimary(primary),
                 restoreCommands,
-                RepointPreparation.later(access, rule),
-                () -> standing(primary));
+                RepointPreparation.onDemand(access, rule),
+                () -> lineageOfRunningPrimary(primary));
     }
 
     /**
@@ -83,7 +89,7 @@ final class Followers {
      */
     Followers(
             NodeAccess access,
-            DurabilityRule rule,
+            QuorumRule rule,
             Lineage lineage,
             Map<String, String> restoreCommands,
             RepointPreparation preparation) {
@@ -92,7 +98,7 @@ final class Followers {
 
     private Followers(
             NodeAccess access,
-            DurabilityRule rule,
+            QuorumRule rule,
             Lineage lineage,
             Map<String, String> restoreCommands,
             RepointPreparation preparation,
@@ -108,12 +114,12 @@ final class Followers {
     /**
      * The standbys that now follow the primary, and for each of the others the reason why not.
      *
-     * @param offLine the standbys that do not follow because they are proven to have diverged
+     * @param diverged the standbys that do not follow because they are proven to have diverged
      */
     record Result(
             SortedSet<String> following,
             SortedMap<String, String> against,
-            SortedSet<String> offLine) {
+            SortedSet<String> diverged) {
         List<String> toRejoin() {
             return List.copyOf(against.keySet());
         }
@@ -134,20 +140,21 @@ final class Followers {
      *
      * @param followed whether standbys may already have followed the node on its new timeline
      */
-    static Lineage promoted(Positions positions, int timeline, Fork journaled, boolean followed)
+    static Lineage lineageOfPromotedNode(
+            Positions positions, int timeline, Fork journaled, boolean followed)
             throws NodeException {
         List<Marker> markers = positions.markers();
         TimelineHistory history = positions.history(timeline);
         return new Lineage(
-                new Line(markers, history, journaled.sharedWith(history)),
-                followed ? new Line(markers, history, positions.flushed()) : null);
+                new WalHistory(markers, history, journaled.lastCommonLsn(history)),
+                followed ? new WalHistory(markers, history, positions.flushLsn()) : null);
     }
 
     /** Returns the WAL history of a running primary, up to its flush position. */
-    static Lineage standing(Positions positions) throws NodeException {
+    static Lineage lineageOfRunningPrimary(Positions positions) throws NodeException {
         List<Marker> markers = positions.markers();
         TimelineHistory history = positions.history();
-        return Lineage.of(new Line(markers, history, positions.flushed()));
+        return Lineage.of(new WalHistory(markers, history, positions.flushLsn()));
     }
 
     /** The repointing of standbys that is in progress, with one thread for each. */
@@ -164,12 +171,14 @@ final class Followers {
      * now, and waits for the result.
      */
     Result repoint(ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
-        return send(revocation, nodes, leaveAlone).await();
+        return startRepoint(revocation, nodes, leaveAlone).await();
     }
 
     /** Starts the work of {@link #repoint} without waiting for it. */
-    Sending send(ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
-        SortedMap<String, String> against = new ConcurrentSkipListMap<>(revocation.against());
+    Sending startRepoint(
+            ParallelRevocation revocation, List<String> nodes, @Nullable String leaveAlone) {
+        SortedMap<String, String> against =
+                new ConcurrentSkipListMap<>(revocation.failureReasons());
         against.keySet().removeAll(revocation.held());
         List<String> missing =
                 nodes.stream()
@@ -187,11 +196,11 @@ final class Followers {
         List<Thread> threads = new ArrayList<>();
         for (Standby standby : revocation.revoked().values()) {
             if (nodes.contains(standby.node())) {
-                threads.add(start(standby.node(), result, () -> send(standby)));
+                threads.add(start(standby.node(), result, () -> startRepoint(standby)));
             }
         }
         for (String node : missing) {
-            threads.add(start(node, result, () -> revokeAndSend(node)));
+            threads.add(start(node, result, () -> revokeAndRepoint(node)));
         }
         return new Sending(result, threads);
     }
@@ -213,8 +222,8 @@ final class Followers {
                                     return;
                                 }
                                 result.against().put(node, objection.why());
-                                if (objection.offLine()) {
-                                    result.offLine().add(node);
+                                if (objection.diverged()) {
+                                    result.diverged().add(node);
                                 }
                             } catch (NodeException | NotRevoked | RuntimeException e) {
                                 result.against().put(node, String.valueOf(e.getMessage()));
@@ -235,7 +244,7 @@ final class Followers {
      * Returns the primary's WAL history, read again if the primary is still writing and the
      * standby's position is past the earlier reading. Only one thread reads at a time.
      */
-    private Lineage asFarAs(Position log) throws NodeException {
+    private Lineage lineageCovering(WalPosition log) throws NodeException {
         if (further == null || lineage.covers(log)) {
             return lineage;
         }
@@ -251,20 +260,20 @@ final class Followers {
      * Repoints a revoked standby unless it has diverged. Returns null on success, and otherwise the
      * reason for not repointing it.
      */
-    private @Nullable NotRepointed send(Standby standby) throws NodeException {
-        Position log = standby.facts().followable();
-        Lineage line = asFarAs(log);
-        if (!line.holds(log)) {
+    private @Nullable NotRepointed startRepoint(Standby standby) throws NodeException {
+        WalPosition log = standby.facts().comparablePosition();
+        Lineage line = lineageCovering(log);
+        if (!line.contains(log)) {
             return new NotRepointed(
                     "has diverged from " + line + ", and must be rewound or re-cloned",
                     line.covers(log) ? Rejoin.How.REWOUND : null);
         }
         String restore = standby.facts().restoreCommand();
         new Repointing(access)
-                .send(
+                .setUpstream(
                         standby.control(),
                         rule,
-                        preparation.kept(standby),
+                        preparation.awaitSavedRestoreCommand(standby),
                         restore != null ? restore : restoreCommands.get(standby.node()));
         return null;
     }
@@ -273,29 +282,30 @@ final class Followers {
      * Revokes, compares and repoints a single standby, unless it already follows the primary.
      * Returns null if it follows afterwards, and otherwise the reason why not.
      */
-    @Nullable NotRepointed revokeAndSend(String node) throws NodeException, NotRevoked {
-        return revokeAndSend(node, _ -> {});
+    @Nullable NotRepointed revokeAndRepoint(String node) throws NodeException, NotRevoked {
+        return revokeAndRepoint(node, _ -> {});
     }
 
     /**
-     * Repoints a standby like {@link #revokeAndSend(String)}, and also reports on a held standby.
+     * Repoints a standby like {@link #revokeAndRepoint(String)}, and also reports on a held
+     * standby.
      *
      * @param ifHeld receives the result of the comparison if the standby's replay is delayed or
      *     paused
      */
-    @Nullable NotRepointed revokeAndSend(String node, Consumer<HeldStandby> ifHeld)
+    @Nullable NotRepointed revokeAndRepoint(String node, Consumer<HeldStandby> ifHeld)
             throws NodeException, NotRevoked {
-        try (ControlSession control = access.control(node)) {
+        try (ControlSession control = access.openControl(node)) {
             if (!control.execute("select pg_is_in_recovery()").isTrue()) {
-                return NotRepointed.passing("is not a standby");
+                return NotRepointed.transientReason("is not a standby");
             }
-            if (new Repointing(access).follows(control, rule)) {
+            if (new Repointing(access).isRepointed(control, rule)) {
                 return ReplayMode.read(control).pausedOrDelayed()
                         ? sendHeld(control, true, ifHeld)
                         : null;
             }
-            try (Standby standby = Revocation.sparingHeld(access).with(node, control)) {
-                return send(standby);
+            try (Standby standby = Revocation.sparingHeld(access).revokeAndDrain(node, control)) {
+                return startRepoint(standby);
             } catch (ReplayHeld e) {
                 return sendHeld(control, false, ifHeld);
             }
@@ -307,8 +317,8 @@ final class Followers {
             throws NodeException {
         HeldFollower.Result result =
                 new HeldFollower(access, rule, control)
-                        .follow(
-                                this::asFarAs,
+                        .repointOrPause(
+                                this::lineageCovering,
                                 follows,
                                 restoreCommands.get(control.address().node()));
         found.accept(result.standby());

@@ -5,10 +5,10 @@ import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Sql;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,17 +24,17 @@ import java.util.TreeMap;
  * </ol>
  *
  * <p>Then either the other site takes the baton ({@link SiteTaking}), or this site {@linkplain
- * #keep stays active}. If a failure occurs before step 2, or this site stays active, the journal is
- * completed like that of an aborted switchover.
+ * #stayActive stays active}. If a failure occurs before step 2, or this site stays active, the
+ * journal is completed like that of an aborted switchover.
  */
 public final class Handover {
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PoolPauses pauses;
     private final StepTimes times;
 
     /** Creates one run of a handover, which executes on the calling thread. */
-    public Handover(RecoveryContext context, JournalBook book, PoolPauses pauses) {
+    public Handover(RecoveryContext context, JournalStore book, PoolPauses pauses) {
         this.context = context;
         this.book = book;
         this.pauses = pauses;
@@ -42,13 +42,13 @@ public final class Handover {
     }
 
     /**
-     * Runs the handover. Leaves an open journal that either {@linkplain Journal#gives offers the
-     * baton} or is marked as aborted.
+     * Runs the handover. Leaves an open journal that either {@linkplain Journal#handingOverSite
+     * offers the baton} or is marked as aborted.
      *
      * @param site the site that is to become active
-     * @throws GivenUp if the handover cannot begin; nothing was changed
+     * @throws SwitchoverAborted if the handover cannot begin; nothing was changed
      */
-    public void begin(Topology topology, String site, String author) throws GivenUp {
+    public void begin(Topology topology, String site, String author) throws SwitchoverAborted {
         Journal planned =
                 book.succession()
                         .plan(
@@ -56,20 +56,20 @@ public final class Handover {
                                 topology.primary(),
                                 "to site " + site + ", requested by " + author,
                                 context.clock().instant());
-        try (PoolPauses.Look look = pauses.look();
-                Standstill standstill =
-                        new Standstill(context.access(planned.promise()), topology.primary())) {
+        try (PoolPauses.PauseWatch look = pauses.startWatching();
+                WriteHalt standstill =
+                        new WriteHalt(context.access(planned.promise()), topology.primary())) {
             try {
                 standstill.awaitTransactions(Deadline.after(context.timing().switchover()));
-            } catch (NodeException | PromiseForbids e) {
-                throw new GivenUp(String.valueOf(e.getMessage()));
+            } catch (NodeException | HigherPromiseException e) {
+                throw new SwitchoverAborted(String.valueOf(e.getMessage()));
             }
-            times.ended("calm", null);
+            times.recordStepEnd("calm", null);
             context.tellStarted(book.succession().begin(planned, List.of()), false);
-            times.ended("own", null);
+            times.recordStepEnd("own", null);
             try {
                 halt(topology, look, standstill);
-            } catch (GivenUp | NodeException | PromiseForbids e) {
+            } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
                 note(Journal.GIVEN_UP, String.valueOf(e.getMessage()));
                 return;
             }
@@ -77,7 +77,7 @@ public final class Handover {
                     note(Journal.GIVING, "to site " + site),
                     "site " + site + " may now become the active site");
             try {
-                standstill.lastCommit(
+                standstill.writeLastCommit(
                         "insert into pgbaton.site (epoch, site) values (%s, %s)"
                                 .formatted(planned.epoch(), Sql.literal(site)));
             } catch (NodeException e) {
@@ -91,15 +91,15 @@ public final class Handover {
         }
     }
 
-    private void halt(Topology topology, PoolPauses.Look look, Standstill standstill)
-            throws GivenUp, NodeException {
+    private void halt(Topology topology, PoolPauses.PauseWatch look, WriteHalt standstill)
+            throws SwitchoverAborted, NodeException {
         standstill.prepare();
-        Journal revoking = book.write(times.into(open()).in(RecoveryPhase.REVOKING));
+        Journal revoking = book.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
         Deadline deadline = Deadline.after(context.timing().switchover());
         look.await(context.spec(), revoking.epoch(), deadline);
         standstill.awaitTransactions(deadline);
-        times.ended("pause", null);
-        times.ended("standstill", "at " + standstill.halt(topology.epoch(), deadline));
+        times.recordStepEnd("pause", null);
+        times.recordStepEnd("standstill", "at " + standstill.halt(topology.epoch(), deadline));
     }
 
     /**
@@ -109,28 +109,29 @@ public final class Handover {
      * @return the first node whose promise could not be raised, with the reason; empty if this site
      *     stays active, which is then recorded in the journal
      */
-    public Map<String, String> keep(Journal giving) {
+    public Map<String, String> stayActive(Journal giving) {
         NodeAccess access = context.access(book.takeOver(giving).promise());
         Map<String, String> against = new TreeMap<>();
-        for (ClusterSpec.Node node : context.spec().farNodes()) {
-            try (ControlSession control = access.control(node.name())) {
+        for (ClusterSpec.Node node : context.spec().remoteNodes()) {
+            try (ControlSession control = access.openControl(node.name())) {
                 control.raisePromise();
-            } catch (NodeException | PromiseForbids e) {
+            } catch (NodeException | HigherPromiseException e) {
                 against.put(node.name(), String.valueOf(e.getMessage()));
                 return against;
             }
         }
-        times.ended(Journal.KEPT, null);
+        times.recordStepEnd(Journal.KEPT, null);
         note(Journal.GIVEN_UP, "the other site did not take over in time");
         return against;
     }
 
     private Journal note(String step, String detail) {
-        times.ended(step, detail);
-        return book.write(times.into(open()));
+        times.recordStepEnd(step, detail);
+        return book.write(times.addTo(open()));
     }
 
     private Journal open() {
-        return book.open().orElseThrow(() -> new IllegalStateException("no journal is open"));
+        return book.openJournal()
+                .orElseThrow(() -> new IllegalStateException("no journal is open"));
     }
 }

@@ -1,18 +1,18 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.coordinator.domain.HeldLog;
-import io.pgbaton.coordinator.domain.Line;
+import io.pgbaton.coordinator.domain.HeldStandbyWal;
 import io.pgbaton.coordinator.domain.Lineage;
+import io.pgbaton.coordinator.domain.WalHistory;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +35,11 @@ final class HeldFollower {
                     .formatted(ServerProcesses.ALL);
 
     private final NodeAccess access;
-    private final DurabilityRule rule;
+    private final QuorumRule rule;
     private final ControlSession control;
     private final boolean promotable;
 
-    HeldFollower(NodeAccess access, DurabilityRule rule, ControlSession control) {
+    HeldFollower(NodeAccess access, QuorumRule rule, ControlSession control) {
         this.access = access;
         this.rule = rule;
         this.control = control;
@@ -49,7 +49,7 @@ final class HeldFollower {
     /** Supplies the primary's WAL history for comparison with a standby at a given position. */
     @FunctionalInterface
     interface Lines {
-        Lineage asFarAs(Position log) throws NodeException;
+        Lineage asFarAs(WalPosition log) throws NodeException;
     }
 
     /**
@@ -67,7 +67,7 @@ final class HeldFollower {
      * @param restoreCommand the {@code restore_command} from before the revocation, or null if
      *     unknown
      */
-    Result follow(Lines lines, boolean follows, @Nullable String restoreCommand)
+    Result repointOrPause(Lines lines, boolean follows, @Nullable String restoreCommand)
             throws NodeException {
         // Check this before reading the position: if there is no walreceiver, the end of the
         // standby's WAL is final.
@@ -76,23 +76,23 @@ final class HeldFollower {
         Map<String, String> files = control.fileSettings("primary_slot_name", Fork.CHECKED);
         String mark = files.getOrDefault("primary_slot_name", "");
         boolean operatorPaused = paused && (follows || mark.equals(SlotNames.KEEP_PAUSE));
-        HeldLog log = log(files.getOrDefault(Fork.CHECKED, ""));
-        Line line = lines.asFarAs(log.replayed()).line(log.replayed());
-        HeldLog.Replayed replayed = log.replayedOn(line, promotable && !follows);
-        HeldLog.End end = log.endOn(line);
-        if (end == HeldLog.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
+        HeldStandbyWal log = log(files.getOrDefault(Fork.CHECKED, ""));
+        WalHistory line = lines.asFarAs(log.replayed()).line(log.replayed());
+        HeldStandbyWal.Replayed replayed = log.replayedOn(line, promotable && !follows);
+        HeldStandbyWal.End end = log.endOn(line);
+        if (end == HeldStandbyWal.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
             // The standby was restarted without node prepare, so it still has the WAL past the
             // fork.
-            end = HeldLog.End.PAST_FORK;
+            end = HeldStandbyWal.End.PAST_FORK;
         }
         NotRepointed objection = objection(replayed, end, receiving && !follows);
-        if (replayed != HeldLog.Replayed.DIVERGED
-                && end == HeldLog.End.PAST_FORK
+        if (replayed != HeldStandbyWal.Replayed.DIVERGED
+                && end == HeldStandbyWal.End.PAST_FORK
                 && !operatorPaused) {
             pause(mark);
         } else if (objection == null && !follows) {
             repoint(paused && !operatorPaused, restoreCommand);
-        } else if (objection != null && paused && !operatorPaused && !objection.offLine()) {
+        } else if (objection != null && paused && !operatorPaused && !objection.diverged()) {
             // A pause left over from a revocation would keep the standby from replaying the
             // marker.
             control.execute("select pg_wal_replay_resume()");
@@ -102,37 +102,39 @@ final class HeldFollower {
     }
 
     private @Nullable NotRepointed objection(
-            HeldLog.Replayed replayed, HeldLog.End end, boolean receiving) {
-        if (replayed == HeldLog.Replayed.DIVERGED) {
+            HeldStandbyWal.Replayed replayed, HeldStandbyWal.End end, boolean receiving) {
+        if (replayed == HeldStandbyWal.Replayed.DIVERGED) {
             return new NotRepointed(
                     "has replayed WAL that %s does not have, and must be rewound or re-cloned"
                             .formatted(rule.primary()),
                     Rejoin.How.REWOUND);
         }
-        if (end == HeldLog.End.PAST_FORK) {
-            return NotRepointed.passing(
+        if (end == HeldStandbyWal.End.PAST_FORK) {
+            return NotRepointed.transientReason(
                     "has received WAL past the fork, which node prepare has to set aside");
         }
-        if (replayed == HeldLog.Replayed.UNPROVEN) {
-            return NotRepointed.passing(
+        if (replayed == HeldStandbyWal.Replayed.UNPROVEN) {
+            return NotRepointed.transientReason(
                     "has yet to replay the marker that identifies its timeline");
         }
-        if (receiving && (promotable || end != HeldLog.End.NO_FORK)) {
-            return NotRepointed.passing("still has a walreceiver for its previous upstream");
+        if (receiving && (promotable || end != HeldStandbyWal.End.NO_FORK)) {
+            return NotRepointed.transientReason(
+                    "still has a walreceiver for its previous upstream");
         }
-        return promotable && end == HeldLog.End.UNKNOWN
-                ? NotRepointed.passing("was restarted, and does not report where its WAL ends")
+        return promotable && end == HeldStandbyWal.End.UNKNOWN
+                ? NotRepointed.transientReason(
+                        "was restarted, and does not report where its WAL ends")
                 : null;
     }
 
-    private HeldLog log(String checked) throws NodeException {
+    private HeldStandbyWal log(String checked) throws NodeException {
         List<Rows> read = control.execute(Positions.END, Revocation.REPLAY);
         String received = read.getLast().get(0, "received");
         Lsn replayed = Lsn.parse(String.valueOf(read.getLast().get(0, "replayed")));
-        try (Session replication = access.replication(control.address().node())) {
-            Position position = new Positions(control, replication).read(read.getFirst());
-            return new HeldLog(
-                    new Position(position.marker(), position.history(), replayed),
+        try (Session replication = access.openReplication(control.address().node())) {
+            WalPosition position = new Positions(control, replication).read(read.getFirst());
+            return new HeldStandbyWal(
+                    new WalPosition(position.marker(), position.history(), replayed),
                     received == null ? null : Lsn.parse(received),
                     checked.matches("\\d{1,9}") ? Integer.parseInt(checked) : 0);
         }

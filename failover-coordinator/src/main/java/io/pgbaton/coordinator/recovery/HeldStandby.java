@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.coordinator.domain.HeldLog;
+import io.pgbaton.coordinator.domain.HeldStandbyWal;
 
 /**
  * The result of comparing a standby whose replay is delayed or paused with the primary, and whether
@@ -9,4 +9,7 @@ import io.pgbaton.coordinator.domain.HeldLog;
  * @param operatorPaused whether an operator has paused its replay, which a restart would undo
  */
 public record HeldStandby(
-        HeldLog.Replayed replayed, HeldLog.End end, boolean operatorPaused, boolean repointed) {}
+        HeldStandbyWal.Replayed replayed,
+        HeldStandbyWal.End end,
+        boolean operatorPaused,
+        boolean repointed) {}

@@ -40,7 +40,7 @@ public final class HostCommand {
     public record Result(End end, String detail) {
 
         /** Returns why the command did not succeed, or empty if it did. */
-        public Optional<String> trouble() {
+        public Optional<String> failureReason() {
             return end == End.DONE ? Optional.empty() : Optional.of(detail);
         }
     }
@@ -69,7 +69,7 @@ public final class HostCommand {
         try {
             Process started = new ProcessBuilder(words).redirectErrorStream(true).start();
             process = started;
-            LastWords said = LastWords.of(started.getInputStream());
+            LastOutputLine said = LastOutputLine.of(started.getInputStream());
             started.getOutputStream().close();
             if (withdrawn) {
                 kill(started);
@@ -86,19 +86,19 @@ public final class HostCommand {
             if (status == 0) {
                 return new Result(End.DONE, detail);
             }
-            String why = said.told();
+            String why = said.awaitLastLine();
             return new Result(End.FAILED, why.isEmpty() ? detail : detail + ": " + why);
         } catch (IOException e) {
             return new Result(End.NOT_STARTED, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            withdraw();
+            cancel();
             return WITHDRAWN;
         }
     }
 
     /** Kills the command if it is running, and otherwise prevents it from starting. */
-    void withdraw() {
+    void cancel() {
         withdrawn = true;
         Process running = process;
         if (running != null) {

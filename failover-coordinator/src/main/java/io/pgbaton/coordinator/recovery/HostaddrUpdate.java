@@ -44,10 +44,11 @@ public final class HostaddrUpdate {
      */
     public boolean apply(NodeAccess access, String node, Topology topology, @Nullable String route)
             throws NodeException {
-        String wanted = Conninfo.at(Conninfo.of(access.spec(), node, topology.primary()), route);
+        String wanted =
+                Conninfo.withHostaddr(Conninfo.of(access.spec(), node, topology.primary()), route);
         turn.lock();
         try {
-            Optional<ControlSession> free = access.controlIfFree(node);
+            Optional<ControlSession> free = access.openControlIfFree(node);
             if (free.isEmpty()) {
                 return false;
             }
@@ -62,7 +63,7 @@ public final class HostaddrUpdate {
     private static boolean apply(ControlSession control, String slot, String wanted)
             throws NodeException {
         Map<String, String> files = control.fileSettings("primary_slot_name", "primary_conninfo");
-        String found = Redial.plain(files.get("primary_conninfo"));
+        String found = Redial.stripRedialSpace(files.get("primary_conninfo"));
         if (found.equals(wanted)) {
             return true;
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -14,14 +14,14 @@ import io.pgbaton.connect.node.Sql;
  * a new base backup, which recreates the slot ({@code pgbaton node prepare}). With an archive it
  * can still catch up, and gets a new slot that retains the WAL it needs after that.
  */
-record LostSlot(NodeAccess access, DurabilityRule rule) {
+record LostSlot(NodeAccess access, QuorumRule rule) {
 
     /**
      * Returns whether the standby must be re-cloned, because its slot is invalidated and it has no
      * {@code restore_command}. If it has one, drops the invalidated slot so that it can be
      * recreated, and returns false.
      */
-    boolean keepsApart(ControlSession primary, String node) throws NodeException {
+    boolean needsRecloneElseDropSlot(ControlSession primary, String node) throws NodeException {
         String slot = Sql.literal(SlotNames.of(rule.epoch(), node));
         String lost =
                 "select exists (select from pg_replication_slots where wal_status = 'lost'"
@@ -31,7 +31,7 @@ record LostSlot(NodeAccess access, DurabilityRule rule) {
         if (!primary.execute(lost).isTrue()) {
             return false;
         }
-        try (Session standby = access.look(node)) {
+        try (Session standby = access.openUnlocked(node)) {
             String archive = "select current_setting('restore_command') <> ''";
             if (!standby.query(archive, access.timing().step()).isTrue()) {
                 return true;

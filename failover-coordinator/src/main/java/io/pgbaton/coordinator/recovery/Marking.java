@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Sql;
@@ -33,7 +33,7 @@ public final class Marking {
     /**
      * Writes the epoch's marker unless it exists, and returns the LSN that the voters must flush.
      */
-    public Lsn write(ControlSession control, DurabilityRule rule) throws NodeException {
+    public Lsn write(ControlSession control, QuorumRule rule) throws NodeException {
         commitLocally(control);
         return written(
                 control,
@@ -48,7 +48,7 @@ public final class Marking {
      * Rewrites the existing marker of an epoch to produce a new WAL record, and returns the LSN
      * that the voters must flush.
      */
-    public Lsn again(ControlSession control, Epoch epoch) throws NodeException {
+    public Lsn rewrite(ControlSession control, Epoch epoch) throws NodeException {
         commitLocally(control);
         return written(control, "update pgbaton.epoch set lsn = lsn where epoch = " + epoch);
     }
@@ -62,7 +62,7 @@ public final class Marking {
      * Waits until enough of the rule's voters report the marker as flushed. Returns false on
      * timeout.
      */
-    public boolean acknowledged(ControlSession control, DurabilityRule rule, Lsn marker)
+    public boolean awaitAcknowledged(ControlSession control, QuorumRule rule, Lsn marker)
             throws NodeException {
         String flushed =
                 "select application_name from "

@@ -61,7 +61,7 @@ public record NodeAccess(
     }
 
     /** Opens a locked session, which is the only way to change a node (I11). */
-    public ControlSession control(String node) throws NodeException {
+    public ControlSession openControl(String node) throws NodeException {
         ClusterSpec.Role role = spec.credentials().control();
         return ControlSession.open(
                 dialer, address(node), ControlSession.login(role), promise, guard, timing.step());
@@ -71,19 +71,19 @@ public record NodeAccess(
      * Opens a locked session for work that is not urgent. Returns empty if another session holds
      * the lock, and does not terminate that session.
      */
-    public Optional<ControlSession> controlIfFree(String node) throws NodeException {
+    public Optional<ControlSession> openControlIfFree(String node) throws NodeException {
         ClusterSpec.Role role = spec.credentials().control();
         return ControlSession.openIfFree(
                 dialer, address(node), ControlSession.login(role), promise, guard, timing.step());
     }
 
     /** Opens a new connection for inspecting a node. It does not take the control lock. */
-    public Session look(String node) throws NodeException {
+    public Session openUnlocked(String node) throws NodeException {
         return dialer.connect(address(node), lookLogin(), timing.step());
     }
 
     /** Opens a new connection over the replication protocol, for inspecting a node. */
-    public Session replication(String node) throws NodeException {
+    public Session openReplication(String node) throws NodeException {
         return dialer.connect(address(node), lookLogin().asReplication(), timing.step());
     }
 
@@ -104,7 +104,7 @@ public record NodeAccess(
      * the postmaster reloaded, but complete when the requesting session read it.
      */
     public boolean hasLoaded(String node, StandbyNames names) throws NodeException {
-        try (Session fresh = look(node)) {
+        try (Session fresh = openUnlocked(node)) {
             return fresh.query(
                             "select current_setting('synchronous_standby_names') = "
                                     + Sql.literal(names.value()),
@@ -123,11 +123,11 @@ public record NodeAccess(
 
     private static Login lookLogin(ClusterSpec spec) {
         ClusterSpec.Role role = spec.credentials().control();
-        return Login.look(role, ControlSession.DATABASE);
+        return Login.readOnly(role, ControlSession.DATABASE);
     }
 
     /** Returns the logins whose sessions may be opened in advance of the step that uses them. */
-    public static List<Login> reusable(ClusterSpec spec) {
+    public static List<Login> reusableLogins(ClusterSpec spec) {
         ClusterSpec.Role role = spec.credentials().control();
         return List.of(ControlSession.login(role), lookLogin(spec).asReplication());
     }

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public interface NodeRestart {
 
     /** Returns why nodes cannot be restarted, or empty if they can. */
-    Optional<String> missing();
+    Optional<String> unavailableReason();
 
     /** Returns the maximum duration of a restart. */
-    Duration longest();
+    Duration maxDuration();
 
     /**
      * Restarts the node, and waits until the old server has stopped. Returns the reason for a
@@ -28,28 +28,28 @@ public interface NodeRestart {
      *
      * @param command the command, or null if the cluster file has none
      */
-    static NodeRestart by(ClusterSpec.@Nullable Command command) {
+    static NodeRestart usingCommand(ClusterSpec.@Nullable Command command) {
         return new NodeRestart() {
 
             @Override
-            public Optional<String> missing() {
+            public Optional<String> unavailableReason() {
                 return command == null
                         ? Optional.of("the cluster file has no restart.command")
                         : Optional.empty();
             }
 
             @Override
-            public Duration longest() {
+            public Duration maxDuration() {
                 return command == null ? Duration.ZERO : command.timeout();
             }
 
             @Override
             public Optional<String> run(ClusterSpec.Node node) {
                 return command == null
-                        ? missing()
+                        ? unavailableReason()
                         : new HostCommand(command, node)
                                 .run()
-                                .trouble()
+                                .failureReason()
                                 .map(trouble -> "restart.command " + trouble);
             }
         };

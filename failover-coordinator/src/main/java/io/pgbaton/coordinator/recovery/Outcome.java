@@ -14,7 +14,7 @@ public sealed interface Outcome {
     record Refused(Veto veto, Map<String, String> nodes) implements Outcome {}
 
     /** A switchover was aborted or rolled back, and the old primary accepts writes. */
-    record GivenUp(String why) implements Outcome {}
+    record RolledBack(String why) implements Outcome {}
 
     /**
      * The recovery has made changes but cannot complete now. Its journal stays open and is retried

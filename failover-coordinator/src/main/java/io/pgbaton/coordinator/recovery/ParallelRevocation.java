@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Revokes several standbys in parallel. Waits until all have responded, or until enough are revoked
  * and a short grace period for the rest has passed.
  *
- * <p>{@link #gather(NodeAccess, Collection, Predicate)} performs the whole revocation. A caller
+ * <p>{@link #revokeAll(NodeAccess, Collection, Predicate)} performs the whole revocation. A caller
  * with time to spare can run its first two stages in advance: {@link #open} opens the locked
  * sessions and changes nothing, and {@link #prepare} raises the promises (I12) and writes the
  * settings without loading them. Each standby has its own thread, which waits between the stages.
@@ -70,9 +70,9 @@ final class ParallelRevocation implements AutoCloseable {
      * Revokes these nodes, whether or not their sessions are already open. {@code enough} tests
      * whether the standbys revoked so far suffice.
      */
-    void gather(NodeAccess access, Collection<String> nodes, Predicate<Set<String>> enough) {
+    void revokeAll(NodeAccess access, Collection<String> nodes, Predicate<Set<String>> enough) {
         open(access, nodes);
-        gather(access.timing().settle(), enough);
+        revokeAll(access.timing().settle(), enough);
     }
 
     /**
@@ -113,7 +113,7 @@ final class ParallelRevocation implements AutoCloseable {
     void awaitPrepared(Duration settle) {
         // A standby that is late finishes writing its settings while clients are paused.
         Poll.within(settle)
-                .untilSo(() -> asked.values().stream().allMatch(CompletableFuture::isDone));
+                .untilTrue(() -> asked.values().stream().allMatch(CompletableFuture::isDone));
     }
 
     /**
@@ -121,7 +121,7 @@ final class ParallelRevocation implements AutoCloseable {
      *
      * @param settle how long to wait for the remaining standbys once enough are revoked
      */
-    void gather(Duration settle, Predicate<Set<String>> enough) {
+    void revokeAll(Duration settle, Predicate<Set<String>> enough) {
         preparing.complete(true);
         revoking.complete(true);
         collect(asked.size(), settle, enough);
@@ -139,7 +139,7 @@ final class ParallelRevocation implements AutoCloseable {
             }
             collect(needed.size(), settle, enough);
         }
-        stragglers();
+        abandonStragglers();
     }
 
     private void collect(int expected, Duration settle, Predicate<Set<String>> enough) {
@@ -170,7 +170,7 @@ final class ParallelRevocation implements AutoCloseable {
      * Abandons the revocations that are late. Each stops before its next step, because another
      * session may be working on that node by then.
      */
-    private void stragglers() {
+    private void abandonStragglers() {
         ending.lock();
         try {
             over = true;
@@ -221,25 +221,25 @@ final class ParallelRevocation implements AutoCloseable {
     private Standby revoke(NodeAccess wanted, String node, boolean spareHeld)
             throws NodeException, NotRevoked {
         Revocation revocation = spareHeld ? Revocation.sparingHeld(wanted) : new Revocation(wanted);
-        ControlSession control = wanted.control(node);
+        ControlSession control = wanted.openControl(node);
         boolean done = false;
         try {
-            Revocation.Files files = revocation.look(control);
+            Revocation.Files files = revocation.readSettings(control);
             awaitTurn(preparing);
             if (!control.isOpen()) {
                 // A repair that was in progress has terminated this session. It has changed
                 // nothing yet, so it is safe to open another.
                 control.close();
-                control = wanted.control(node);
-                files = revocation.look(control);
+                control = wanted.openControl(node);
+                files = revocation.readSettings(control);
             }
             control.raisePromise();
-            if (revocation.write(control, files)) {
+            if (revocation.clearUpstreamInFiles(control, files)) {
                 pausedOrDelayed.add(node);
             }
             prepared(node);
             awaitTurn(revoking);
-            Standby standby = revocation.written(node, control, files);
+            Standby standby = revocation.reloadAndRevoke(node, control, files);
             done = true;
             return standby;
         } finally {
@@ -273,7 +273,7 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     /** Returns the reason for each standby whose revocation failed or was skipped. */
-    Map<String, String> against() {
+    Map<String, String> failureReasons() {
         return against;
     }
 
@@ -289,7 +289,7 @@ final class ParallelRevocation implements AutoCloseable {
 
     @Override
     public void close() {
-        stragglers();
+        abandonStragglers();
         // Release the threads that are still waiting for their next stage.
         preparing.complete(false);
         revoking.complete(false);

@@ -25,7 +25,7 @@ public final class PermittedPrograms {
      * @param programs the permitted programs, each as the first word of a command, or an empty
      *     {@code Optional} to permit all
      */
-    public static void only(Optional<List<String>> programs) {
+    public static void restrictTo(Optional<List<String>> programs) {
         permitted = programs.map(Set::copyOf).orElse(null);
         if (programs.isEmpty()) {
             LOG.info(

@@ -30,12 +30,12 @@ public final class Poll {
 
     /** A condition that is checked by querying a node. */
     @FunctionalInterface
-    public interface Look {
+    public interface Check {
         boolean isSo() throws NodeException;
     }
 
     /** Polls the condition, and returns whether it became true before the deadline. */
-    public boolean until(Look look) throws NodeException {
+    public boolean until(Check look) throws NodeException {
         for (int looks = 0; !look.isSo(); looks++) {
             if (!pause(looks)) {
                 return false;
@@ -48,7 +48,7 @@ public final class Poll {
      * Polls a condition that needs no query to a node, and returns whether it became true before
      * the deadline.
      */
-    boolean untilSo(BooleanSupplier so) {
+    boolean untilTrue(BooleanSupplier so) {
         for (int looks = 0; !so.getAsBoolean(); looks++) {
             if (!pause(looks)) {
                 return false;

@@ -2,9 +2,9 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.PausedPool;
-import io.pgbaton.cluster.store.Replica;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeException;
 import java.time.Duration;
@@ -53,53 +53,54 @@ public final class PoolPauses {
      * Starts watching for pause reports. Call this before the pools are asked to pause, so that the
      * watch is open when they report.
      */
-    public Look look() {
-        return new Look();
+    public PauseWatch startWatching() {
+        return new PauseWatch();
     }
 
     /** Returns the message for aborting a switchover because these pools have not paused. */
-    public static String notPaused(Set<String> pools) {
+    public static String notPausedMessage(Set<String> pools) {
         return "pool "
                 + String.join(", ", pools)
                 + " did not pause in time: it still has a running transaction, or its pool-configurator is not running";
     }
 
     /**
-     * Returns the message of {@link #notPaused(Set)}, followed by the transactions that are running
-     * on the primary, if any.
+     * Returns the message of {@link #notPausedMessage(Set)}, followed by the transactions that are
+     * running on the primary, if any.
      */
-    public static String notPaused(
+    public static String notPausedMessage(
             Set<String> pools, ClientTransactions transactions, String advice) {
         try {
-            return notPaused(pools)
+            return notPausedMessage(pools)
                     + transactions
                             .describe(transactions.now())
                             .map(running -> "; running: " + running + "; " + advice)
                             .orElse("");
         } catch (NodeException e) {
             return "%s; the running transactions could not be listed (%s); %s"
-                    .formatted(notPaused(pools), e.getMessage(), advice);
+                    .formatted(notPausedMessage(pools), e.getMessage(), advice);
         }
     }
 
     /** A watch on the pause reports of the pools. */
-    public final class Look implements AutoCloseable {
+    public final class PauseWatch implements AutoCloseable {
 
         private final Semaphore news = new Semaphore(0);
-        private final Replica replica = new Replica(store, prefix, found -> news.release());
+        private final EtcdCache replica = new EtcdCache(store, prefix, found -> news.release());
 
-        private Look() {
+        private PauseWatch() {
             replica.read();
         }
 
         /**
-         * Waits until every pool that can queue clients has paused, and throws {@link GivenUp} if
-         * the deadline passes first.
+         * Waits until every pool that can queue clients has paused, and throws {@link
+         * SwitchoverAborted} if the deadline passes first.
          */
-        public void await(ClusterSpec spec, Epoch epoch, Deadline deadline) throws GivenUp {
-            Set<String> missing = missing(spec, epoch, deadline);
+        public void await(ClusterSpec spec, Epoch epoch, Deadline deadline)
+                throws SwitchoverAborted {
+            Set<String> missing = awaitOrListUnpaused(spec, epoch, deadline);
             if (!missing.isEmpty()) {
-                throw new GivenUp(notPaused(missing));
+                throw new SwitchoverAborted(notPausedMessage(missing));
             }
         }
 
@@ -107,8 +108,8 @@ public final class PoolPauses {
          * Waits until every pool that can queue clients has paused, and returns those that have not
          * by the deadline.
          */
-        public Set<String> missing(ClusterSpec spec, Epoch epoch, Deadline deadline)
-                throws GivenUp {
+        public Set<String> awaitOrListUnpaused(ClusterSpec spec, Epoch epoch, Deadline deadline)
+                throws SwitchoverAborted {
             Set<String> missing =
                     spec.pools().stream()
                             .filter(ClusterSpec.Pool::queues)
@@ -124,21 +125,21 @@ public final class PoolPauses {
             }
         }
 
-        private void awaitNews(Deadline deadline) throws GivenUp {
+        private void awaitNews(Deadline deadline) throws SwitchoverAborted {
             try {
-                long bound = Math.min(deadline.leftNanos(), LIST_AGAIN.toNanos());
+                long bound = Math.min(deadline.remainingNanos(), LIST_AGAIN.toNanos());
                 if (!news.tryAcquire(bound, TimeUnit.NANOSECONDS)) {
                     replica.read();
                 }
                 news.drainPermits();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new GivenUp("interrupted while the pools were pausing");
+                throw new SwitchoverAborted("interrupted while the pools were pausing");
             }
         }
 
         private @Nullable Epoch paused(String pool) {
-            return replica.at(prefix + pool)
+            return replica.entryAt(prefix + pool)
                     .map(entry -> store.read(entry, PausedPool.class).value().epoch())
                     .orElse(null);
         }

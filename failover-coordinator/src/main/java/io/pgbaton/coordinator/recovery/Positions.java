@@ -3,8 +3,8 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
@@ -47,7 +47,7 @@ public final class Positions {
      *
      * @param row the standby's result for {@link #END}
      */
-    Position read(Rows row) throws NodeException {
+    WalPosition read(Rows row) throws NodeException {
         String end = row.get(0, "position");
         if (end == null) {
             throw new NodeException(
@@ -56,7 +56,7 @@ public final class Positions {
                     control.address() + " has not replayed any WAL yet");
         }
         Marker newest = row.get(0, "epoch") == null ? Marker.NONE : marker(row, 0);
-        return new Position(newest, history(), Lsn.parse(end));
+        return new WalPosition(newest, history(), Lsn.parse(end));
     }
 
     private static Marker marker(Rows rows, int row) {
@@ -77,13 +77,13 @@ public final class Positions {
     }
 
     /** Returns the WAL flush position of a primary. */
-    Lsn flushed() throws NodeException {
+    Lsn flushLsn() throws NodeException {
         return Lsn.parse(String.valueOf(control.execute(FLUSHED).single()));
     }
 
     /** Returns the node's current timeline with its history. */
     TimelineHistory history() throws NodeException {
-        Rows system = replication.query("IDENTIFY_SYSTEM", control.step());
+        Rows system = replication.query("IDENTIFY_SYSTEM", control.statementTimeout());
         return history(Integer.parseInt(String.valueOf(system.get(0, "timeline"))));
     }
 
@@ -92,7 +92,7 @@ public final class Positions {
         if (timeline == 1) {
             return new TimelineHistory(1, List.of());
         }
-        Rows file = replication.query("TIMELINE_HISTORY " + timeline, control.step());
+        Rows file = replication.query("TIMELINE_HISTORY " + timeline, control.statementTimeout());
         return TimelineHistory.parse(timeline, String.valueOf(file.get(0, "content")));
     }
 }

@@ -41,12 +41,12 @@ final class Promotion {
         record Writable(int timeline) implements State {}
     }
 
-    State look(ControlSession control) throws NodeException {
-        return seen(control.execute(SEEN));
+    State readState(ControlSession control) throws NodeException {
+        return parseState(control.execute(SEEN));
     }
 
     /** Returns the node's state from its result for {@link #SEEN}. */
-    static State seen(Rows seen) {
+    static State parseState(Rows seen) {
         String segment = seen.get(0, "segment");
         return segment == null
                 ? new State.InRecovery()
@@ -57,13 +57,13 @@ final class Promotion {
      * Calls {@code pg_promote()}, provided that the node still has this session's promise, has no
      * {@code primary_conninfo}, and is in recovery. Throws otherwise.
      */
-    void send(ControlSession control) throws NodeException {
+    void promoteIfStillRevoked(ControlSession control) throws NodeException {
         String sent =
                 control.execute(
                                 "select case when "
                                         + FileSettings.expression(Promise.SETTING)
                                         + " = "
-                                        + Sql.literal(control.mine().toString())
+                                        + Sql.literal(control.ownPromise().toString())
                                         + " and coalesce("
                                         + FileSettings.expression("primary_conninfo")
                                         + ", '') = '' and pg_is_in_recovery()"
@@ -85,7 +85,7 @@ final class Promotion {
                 Poll.within(access.timing().promote())
                         .until(
                                 () -> {
-                                    if (look(control) instanceof State.Writable(int now)) {
+                                    if (readState(control) instanceof State.Writable(int now)) {
                                         timeline[0] = now;
                                     }
                                     return timeline[0] > fork.timeline();

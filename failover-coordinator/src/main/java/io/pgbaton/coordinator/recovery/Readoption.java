@@ -1,20 +1,20 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.domain.AbandonedEpochs;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Revoked;
-import io.pgbaton.coordinator.domain.Unsealed;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class Readoption {
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final StepTimes times;
     private final NodeAccess access;
 
-    Readoption(RecoveryContext context, JournalBook book, StepTimes times, NodeAccess access) {
+    Readoption(RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
         this.context = context;
         this.book = book;
         this.times = times;
@@ -54,14 +54,18 @@ final class Readoption {
      *
      * @param revoked the revoked standbys (R), whose WAL provides that proof
      */
-    Outcome instead(
+    Outcome tryInsteadOfPromotion(
             Journal journal, Veto veto, Map<String, String> against, Collection<Revoked> revoked) {
-        Unsealed unsealed = new Unsealed(topology(), book.epochs());
-        if (unsealed.leaveAllTo(
-                journal.oldPrimary(), revoked, context.nodes(), standing(journal.oldPrimary()))) {
+        AbandonedEpochs unsealed = new AbandonedEpochs(topology(), book.epochs());
+        if (unsealed.mayReadopt(
+                journal.oldPrimary(),
+                revoked,
+                context.nodes(),
+                primariesOnSealedTimeline(journal.oldPrimary()))) {
             boolean onRecord = !Quorum.unsealed(topology(), book.epochs()).isEmpty();
-            Outcome outcome = predecessor(journal, veto, against, onRecord);
-            boolean begun = book.open().filter(j -> j.phase() == RecoveryPhase.REVOKING).isEmpty();
+            Outcome outcome = readoptOldPrimary(journal, veto, against, onRecord);
+            boolean begun =
+                    book.openJournal().filter(j -> j.phase() == RecoveryPhase.REVOKING).isEmpty();
             if (begun || unsealed.candidates().isEmpty()) {
                 return outcome;
             }
@@ -75,12 +79,12 @@ final class Readoption {
                     "the old primary cannot be re-adopted, because the candidate of a forced failover may have acknowledged commits");
         }
         for (Journal.Candidate candidate : candidates) {
-            Optional<Outcome> outcome = reissue(journal, candidate, revoked);
+            Optional<Outcome> outcome = continueEarlierCandidate(journal, candidate, revoked);
             if (outcome.isPresent()) {
                 return outcome.get();
             }
         }
-        return unproven(journal, veto, against, candidates);
+        return refuseAsUnproven(journal, veto, against, candidates);
     }
 
     /**
@@ -88,7 +92,7 @@ final class Readoption {
      * does, and recorded candidates that were killed before their timeline switch [T10]. Such nodes
      * can no longer be promoted, and cannot be revoked.
      */
-    private Set<String> standing(String oldPrimary) {
+    private Set<String> primariesOnSealedTimeline(String oldPrimary) {
         Set<String> standing = new TreeSet<>();
         if (isOnSealedTimeline(oldPrimary)) {
             standing.add(oldPrimary);
@@ -103,8 +107,8 @@ final class Readoption {
     }
 
     private boolean isOnSealedTimeline(String node) {
-        try (Session look = access.look(node)) {
-            return Promotion.seen(look.query(Promotion.SEEN, access.timing().step()))
+        try (Session look = access.openUnlocked(node)) {
+            return Promotion.parseState(look.query(Promotion.SEEN, access.timing().step()))
                             instanceof Promotion.State.Writable(int timeline)
                     && timeline == topology().timeline();
         } catch (NodeException e) {
@@ -116,7 +120,7 @@ final class Readoption {
      * Leaves the journal open, and names every recorded candidate in the refusal, because the
      * recovery may continue with whichever comes back first.
      */
-    private static Outcome unproven(
+    private static Outcome refuseAsUnproven(
             Journal journal,
             Veto veto,
             Map<String, String> against,
@@ -134,28 +138,28 @@ final class Readoption {
                 "the old primary is unavailable, or may lack acknowledged commits");
     }
 
-    private Outcome predecessor(
+    private Outcome readoptOldPrimary(
             Journal journal, Veto veto, Map<String, String> against, boolean onRecord) {
-        if (context.spec().isFar(journal.oldPrimary())) {
+        if (context.spec().isRemote(journal.oldPrimary())) {
             return open(
                     journal,
                     veto,
                     against,
                     "the old primary is at the other site, and cannot be re-adopted in this epoch");
         }
-        try (ControlSession control = access.control(journal.oldPrimary())) {
+        try (ControlSession control = access.openControl(journal.oldPrimary())) {
             if (control.execute("select pg_is_in_recovery()").isTrue()) {
                 return open(journal, veto, against, "the old primary is a standby now");
             }
-            Journal told = times.into(journal);
+            Journal told = times.addTo(journal);
             Journal readopting =
                     onRecord
                             ? book.readopt(told, rule(told))
-                            : book.write(told.in(RecoveryPhase.READOPTING));
+                            : book.write(told.withPhase(RecoveryPhase.READOPTING));
             context.tellAdvanced(
                     readopting, "the old primary is alive and is being re-adopted: " + veto.text());
             return readopt(readopting, control);
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return open(journal, veto, against, String.valueOf(e.getMessage()));
         }
     }
@@ -166,30 +170,30 @@ final class Readoption {
      * rule is weaker, it is recorded before it is applied (I2), and needs no confirmation. Returns
      * empty if the candidate is unreachable or was not promoted from its recorded fork.
      */
-    private Optional<Outcome> reissue(
+    private Optional<Outcome> continueEarlierCandidate(
             Journal journal, Journal.Candidate newest, Collection<Revoked> revoked) {
-        try (ControlSession control = access.control(newest.node());
-                Session replication = access.replication(newest.node())) {
+        try (ControlSession control = access.openControl(newest.node());
+                Session replication = access.openReplication(newest.node())) {
             boolean promoted =
-                    new Promotion(access).look(control)
+                    new Promotion(access).readState(control)
                                     instanceof Promotion.State.Writable(int timeline)
                             && timeline > newest.fork().timeline()
                             && newest.fork()
-                                    .isLeftBy(
+                                    .isBranchedFromBy(
                                             new Positions(control, replication).history(timeline));
             if (!promoted) {
                 return Optional.empty();
             }
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return Optional.empty();
         }
         Journal chosen =
                 book.write(
-                        times.into(journal)
-                                .choosing(
+                        times.addTo(journal)
+                                .withCandidate(
                                         new Journal.Candidate(
                                                 newest.node(),
-                                                Unsealed.widened(
+                                                AbandonedEpochs.widened(
                                                         context.spec(),
                                                         newest.rule(),
                                                         journal.epoch()),
@@ -199,15 +203,16 @@ final class Readoption {
                 chosen,
                 newest.node() + " was already promoted, and continues with a new quorum rule");
         try (ParallelRevocation none = new ParallelRevocation()) {
-            return Optional.of(new Continuation(context, book, times, access).of(chosen, none));
+            return Optional.of(
+                    new PromoteAndSeal(context, book, times, access).resume(chosen, none));
         }
     }
 
     /** Continues a re-adoption that has already begun. */
     Outcome resume(Journal journal) {
-        try (ControlSession control = access.control(journal.oldPrimary())) {
+        try (ControlSession control = access.openControl(journal.oldPrimary())) {
             return readopt(journal, control);
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return open(journal, Veto.TOO_FEW_REACHABLE, Map.of(), String.valueOf(e.getMessage()));
         }
     }
@@ -215,8 +220,8 @@ final class Readoption {
     private Outcome readopt(Journal journal, ControlSession control) throws NodeException {
         Topology before = topology();
         String primary = journal.oldPrimary();
-        DurabilityRule rule = rule(journal);
-        if (!(new Promotion(access).look(control)
+        QuorumRule rule = rule(journal);
+        if (!(new Promotion(access).readState(control)
                 instanceof Promotion.State.Writable(int timeline))) {
             return open(journal, Veto.TOO_FEW_REACHABLE, Map.of(), primary + " is a standby now");
         }
@@ -229,55 +234,54 @@ final class Readoption {
         }
         new Arming(access).arm(control, rule);
         Followers.Result followers;
-        try (Session replication = access.replication(primary)) {
+        try (Session replication = access.openReplication(primary)) {
             Positions positions = new Positions(control, replication);
             try (ParallelRevocation none = new ParallelRevocation()) {
                 followers =
-                        Followers.ofStanding(access, rule, positions, journal.restoreCommands())
+                        Followers.forRunningPrimary(
+                                        access, rule, positions, journal.restoreCommands())
                                 .repoint(none, context.nodesWithout(primary), primary);
             }
         }
-        times.ended("readopt", followers.toString());
+        times.recordStepEnd("readopt", followers.toString());
         Marking marking = new Marking(access);
         Lsn marker = marking.write(control, rule);
-        if (!marking.acknowledged(control, rule, marker)) {
+        if (!marking.awaitAcknowledged(control, rule, marker)) {
             return open(
                     journal,
                     Veto.TOO_FEW_REACHABLE,
                     followers.against(),
                     "re-adopting, but the marker at " + marker + " is not acknowledged");
         }
-        String why = journal.givenUpFor().orElse(journal.reason());
+        String why = journal.abortReason().orElse(journal.reason());
         Topology topology =
                 Sealing.topology(context, rule, timeline, "re-adopted: " + why)
-                        .withPending(stillPending(before, journal));
+                        .withPending(carryOverPendingRule(before, journal));
         book.seal(
                 topology,
-                times.into(journal).in(RecoveryPhase.DONE),
+                times.addTo(journal).withPhase(RecoveryPhase.DONE),
                 EpochRecord.Outcome.READOPTED,
                 null);
-        context.tellTopology(topology);
+        context.publishTopology(topology);
         context.tellAborted(journal, "re-adopted", primary + " accepts writes again: " + why);
         return new Outcome.Sealed(topology);
     }
 
     /** Returns the topology's quorum rule, carried over to the journal's epoch. */
-    private DurabilityRule rule(Journal journal) {
-        DurabilityRule before = topology().rule();
-        return new DurabilityRule(
-                journal.epoch(), journal.oldPrimary(), before.voters(), before.n());
+    private QuorumRule rule(Journal journal) {
+        QuorumRule before = topology().rule();
+        return new QuorumRule(journal.epoch(), journal.oldPrimary(), before.voters(), before.n());
     }
 
     /**
      * Carries a pending change of the quorum rule over to the journal's epoch. A re-adoption does
      * not confirm the change, and a walsender may still release commits by the pending rule.
      */
-    private static @Nullable DurabilityRule stillPending(Topology before, Journal journal) {
-        DurabilityRule pending = before.pending();
+    private static @Nullable QuorumRule carryOverPendingRule(Topology before, Journal journal) {
+        QuorumRule pending = before.pending();
         return pending == null
                 ? null
-                : new DurabilityRule(
-                        journal.epoch(), pending.primary(), pending.voters(), pending.n());
+                : new QuorumRule(journal.epoch(), pending.primary(), pending.voters(), pending.n());
     }
 
     private Topology topology() {

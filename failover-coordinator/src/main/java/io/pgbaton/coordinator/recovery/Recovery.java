@@ -1,20 +1,20 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
+import io.pgbaton.coordinator.domain.AbandonedEpochs;
 import io.pgbaton.coordinator.domain.Branches;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.Mandate;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Revoked;
-import io.pgbaton.coordinator.domain.Unsealed;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +45,11 @@ import org.jspecify.annotations.Nullable;
 public final class Recovery {
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final StepTimes times;
 
     /** Creates one run of a recovery, which executes on the calling thread. */
-    public Recovery(RecoveryContext context, JournalBook book) {
+    public Recovery(RecoveryContext context, JournalStore book) {
         this.context = context;
         this.book = book;
         this.times = new StepTimes(context.clock());
@@ -73,7 +73,7 @@ public final class Recovery {
         try (ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, context.nodesWithout(oldPrimary));
             Journal journal = book.succession().begin(planned, List.of(also));
-            times.ended("own", null);
+            times.recordStepEnd("own", null);
             context.tellStarted(journal, false);
             return proceed(access, journal, revocation, true);
         }
@@ -86,26 +86,27 @@ public final class Recovery {
      *
      * @param open the open journal, or null if there is none
      */
-    public Outcome ordered(FailoverRequest order, FailoverReport found, @Nullable Journal open) {
+    public Outcome forcedFailover(
+            ForcedFailoverRequest order, FailoverReport found, @Nullable Journal open) {
         Instant now = context.clock().instant();
         if (open != null && open.phase() == RecoveryPhase.REVOKING) {
-            Journal journal = book.succession().order(open, order, found, now);
-            context.tellAdvanced(journal, order.told());
+            Journal journal = book.succession().continueAsForced(open, order, found, now);
+            context.tellAdvanced(journal, order.describe());
             return proceed(journal, false);
         }
         Journal journal =
                 open == null
                         ? book.succession().begin(order, found, now)
                         : book.succession()
-                                .succeed(
+                                .abandonAndBegin(
                                         open.takenOverBy(book.token()),
                                         order,
                                         found,
                                         now,
-                                        open.promotedHere(context.nodes()));
-        times.ended("own", null);
+                                        open.nodesThatMayHavePromotion(context.nodes()));
+        times.recordStepEnd("own", null);
         if (open != null) {
-            context.tellAborted(open, "abandoned", order.told());
+            context.tellAborted(open, "abandoned", order.describe());
         }
         context.tellStarted(journal, false);
         // Do not run fence.command when an open epoch is replaced: the old primary may have
@@ -119,9 +120,12 @@ public final class Recovery {
         Journal ours = book.takeOver(open);
         Journal given =
                 open.kind() == Journal.Kind.SWITCHOVER
-                        ? ours.with(new Journal.Step(Journal.GIVEN_UP, now, 0, why))
+                        ? ours.withStep(new Journal.Step(Journal.GIVEN_UP, now, 0, why))
                         : ours;
-        Journal journal = book.succession().succeed(given, now, open.promotedHere(context.nodes()));
+        Journal journal =
+                book.succession()
+                        .abandonAndBegin(
+                                given, now, open.nodesThatMayHavePromotion(context.nodes()));
         context.tellAborted(open, "abandoned", why);
         context.tellStarted(journal, false);
         return proceed(journal, false);
@@ -149,7 +153,8 @@ public final class Recovery {
             return switch (journal.phase()) {
                 case REVOKING -> revokeAndChoose(access, journal, revocation, fence);
                 case PROMOTING, SEALING ->
-                        new Continuation(context, book, times, access).of(journal, revocation);
+                        new PromoteAndSeal(context, book, times, access)
+                                .resume(journal, revocation);
                 case READOPTING -> new Readoption(context, book, times, access).resume(journal);
                 case PREPARING ->
                         throw new IllegalStateException(
@@ -163,21 +168,23 @@ public final class Recovery {
 
     private Outcome revokeAndChoose(
             NodeAccess access, Journal journal, ParallelRevocation revocation, EarlyFence fence) {
-        List<DurabilityRule> all = Quorum.rules(topology(), book.epochs());
+        List<QuorumRule> all = Quorum.rules(topology(), book.epochs());
         Mandate mandate = mandate(journal);
         if (all.stream().anyMatch(rule -> rule.voters().contains(journal.oldPrimary()))) {
             // Revoke the old primary too: it may have become a standby of the candidate whose
             // rule lists it (H5).
-            revocation.openAfter(fence::awaitLooked, access, journal.oldPrimary());
+            revocation.openAfter(fence::awaitSqlFenceFinished, access, journal.oldPrimary());
         }
-        revocation.gather(
+        revocation.revokeAll(
                 access,
                 context.nodesWithout(journal.oldPrimary()),
-                nodes -> enough(mandate, all, nodes));
-        times.ended("revoke", "revoked " + revocation.revoked().keySet());
+                nodes -> hasEnoughRevoked(mandate, all, nodes));
+        times.recordStepEnd("revoke", "revoked " + revocation.revoked().keySet());
         List<Revoked> revoked = revocation.revoked().values().stream().map(Standby::facts).toList();
-        List<DurabilityRule> rules =
-                mandate.proves() ? new Unsealed(topology(), book.epochs()).rules(revoked) : all;
+        List<QuorumRule> rules =
+                mandate.waivesNoVoters()
+                        ? new AbandonedEpochs(topology(), book.epochs()).rules(revoked)
+                        : all;
         CandidateChoice.Outcome choice =
                 CandidateChoice.choose(
                         context.spec(),
@@ -187,22 +194,22 @@ public final class Recovery {
                         topology().rule().n(),
                         revoked,
                         mandate,
-                        mandate.proves()
+                        mandate.waivesNoVoters()
                                 ? new Branches(context.spec(), topology(), book.epochs())::of
                                 : Branches.Check.NONE);
         return switch (choice) {
             case CandidateChoice.Outcome.Chosen(Journal.Candidate candidate) ->
-                    new Continuation(context, book, times, access)
-                            .fresh(
-                                    journal.choosing(candidate, restoreCommands(revoked)),
+                    new PromoteAndSeal(context, book, times, access)
+                            .runAfterChoice(
+                                    journal.withCandidate(candidate, restoreCommands(revoked)),
                                     revocation);
             case CandidateChoice.Outcome.Refused(Veto veto, Map<String, String> nodes) -> {
                 Map<String, String> reasons = new TreeMap<>(nodes);
-                reasons.putAll(revocation.against());
+                reasons.putAll(revocation.failureReasons());
                 revocation.close();
-                fence.withdraw();
+                fence.cancel();
                 yield new Readoption(context, book, times, access)
-                        .instead(journal, veto, reasons, revoked);
+                        .tryInsteadOfPromotion(journal, veto, reasons, revoked);
             }
         };
     }
@@ -212,21 +219,21 @@ public final class Recovery {
      * has waived missing voters, all standbys are waited for, because any of them may have more
      * WAL.
      */
-    private static boolean enough(
-            Mandate mandate, List<DurabilityRule> rules, Set<String> revoked) {
-        return mandate.proves()
+    private static boolean hasEnoughRevoked(
+            Mandate mandate, List<QuorumRule> rules, Set<String> revoked) {
+        return mandate.waivesNoVoters()
                 && (mandate.to() == null || revoked.contains(mandate.to()))
-                && Quorum.enough(rules, revoked);
+                && Quorum.hasEnoughRevoked(rules, revoked);
     }
 
     private Mandate mandate(Journal journal) {
         return book.requests()
                 .failover()
-                .filter(order -> order.orders(journal.epoch()))
+                .filter(order -> order.runsIn(journal.epoch()))
                 .map(Mandate::of)
                 .orElse(
                         journal.kind() == Journal.Kind.SWITCHOVER
-                                        || context.spec().isFar(journal.oldPrimary())
+                                        || context.spec().isRemote(journal.oldPrimary())
                                 ? Mandate.PLANNED
                                 : Mandate.AUTOMATIC);
     }

@@ -56,7 +56,7 @@ public record RecoveryContext(
             Timing timing,
             EventSink events,
             Clock clock) {
-        this(spec, dialer, guard, timing, events, clock, NodeRestart.by(spec.restart()));
+        this(spec, dialer, guard, timing, events, clock, NodeRestart.usingCommand(spec.restart()));
     }
 
     /**
@@ -64,7 +64,7 @@ public record RecoveryContext(
      * leave the sessions reserved for a recovery alone, and also test whether new connections are
      * accepted.
      */
-    public RecoveryContext dialling(NodeDialer other) {
+    public RecoveryContext withDialer(NodeDialer other) {
         return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
     }
 
@@ -104,15 +104,15 @@ public record RecoveryContext(
      *
      * @param against the blockers, by node or by pre-flight check
      */
-    public void tellRefused(
+    public void publishRefusal(
             Epoch epoch, Veto veto, String why, Map<String, String> against, Instant at) {
         events.publish(
                 new RecoveryRefused(spec.name(), epoch.number(), veto.label(), why, against, at));
     }
 
     /** Publishes the topology: the primary and its quorum rule. */
-    public void tellTopology(Topology topology) {
-        events.publish(Sealing.changed(spec, topology));
+    public void publishTopology(Topology topology) {
+        events.publish(Sealing.topologyEvent(spec, topology));
     }
 
     public void tellAdvanced(Journal journal, @Nullable String detail) {

@@ -24,13 +24,13 @@ public final class Redial {
      * Makes the standby reconnect. Returns null once it has stored and reloaded the setting, and
      * otherwise the reason for the failure.
      */
-    public @Nullable String of(String node) {
-        try (ControlSession control = access.control(node)) {
+    public @Nullable String reconnect(String node) {
+        try (ControlSession control = access.openControl(node)) {
             if (!control.execute("select pg_is_in_recovery()").isTrue()) {
                 return "is not a standby";
             }
             String known = control.fileSetting("primary_conninfo");
-            String plain = plain(known);
+            String plain = stripRedialSpace(known);
             // A standby without an upstream cannot reconnect. The write then only tests that it
             // can store a setting.
             boolean done = plain.isEmpty() || !plain.equals(known);
@@ -46,7 +46,7 @@ public final class Redial {
      * Returns a conninfo without the trailing space that a redial may have added, or an empty
      * string for null.
      */
-    static String plain(@Nullable String conninfo) {
+    static String stripRedialSpace(@Nullable String conninfo) {
         return conninfo == null ? "" : conninfo.stripTrailing();
     }
 }

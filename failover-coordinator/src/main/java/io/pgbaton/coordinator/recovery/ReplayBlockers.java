@@ -58,7 +58,7 @@ final class ReplayBlockers {
      *
      * @param waits the wait event of the startup process, or null if it is not waiting
      */
-    static void end(ControlSession control, @Nullable String waits) throws NodeException {
+    static void terminate(ControlSession control, @Nullable String waits) throws NodeException {
         if (waits == null || !CONFLICTS.contains(waits)) {
             return;
         }

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.connect.node.Conninfo;
@@ -30,9 +30,9 @@ final class Repointing {
      * @param restoreCommand the {@code restore_command} from before the revocation, or null if
      *     unknown; it is also saved on the node
      */
-    void repoint(ControlSession control, DurabilityRule rule, @Nullable String restoreCommand)
+    void repoint(ControlSession control, QuorumRule rule, @Nullable String restoreCommand)
             throws NodeException {
-        send(control, rule, ready(control, rule), restoreCommand);
+        setUpstream(control, rule, prepare(control, rule), restoreCommand);
     }
 
     /**
@@ -42,38 +42,38 @@ final class Repointing {
      *
      * @return the {@code restore_command} saved on the node, or null if there is none
      */
-    @Nullable String ready(ControlSession control, DurabilityRule rule) throws NodeException {
+    @Nullable String prepare(ControlSession control, QuorumRule rule) throws NodeException {
         String node = control.address().node();
         control.set("primary_slot_name", SlotNames.of(rule.epoch(), node));
         Map<String, String> files =
                 control.fileSettings(
-                        KeptRestoreCommand.KEPT,
+                        SavedRestoreCommand.KEPT,
                         "synchronous_standby_names",
                         "default_transaction_read_only");
-        if (!StandbyNames.NONE.matches(files.get("synchronous_standby_names"))) {
-            control.set("synchronous_standby_names", StandbyNames.NONE.value());
+        if (!StandbyNames.UNSATISFIABLE.matches(files.get("synchronous_standby_names"))) {
+            control.set("synchronous_standby_names", StandbyNames.UNSATISFIABLE.value());
         }
         if ("on".equals(files.get("default_transaction_read_only"))) {
             control.set("default_transaction_read_only", "off");
         }
-        return files.get(KeptRestoreCommand.KEPT);
+        return files.get(SavedRestoreCommand.KEPT);
     }
 
     /**
-     * Completes the repointing after {@link #ready}: restores {@code restore_command}, sets {@code
-     * primary_conninfo}, and reloads.
+     * Completes the repointing after {@link #prepare}: restores {@code restore_command}, sets
+     * {@code primary_conninfo}, and reloads.
      *
      * @param kept the {@code restore_command} saved on the node, or null
      * @param restoreCommand the previous value from another source, used if none is saved on the
      *     node
      */
-    void send(
+    void setUpstream(
             ControlSession control,
-            DurabilityRule rule,
+            QuorumRule rule,
             @Nullable String kept,
             @Nullable String restoreCommand)
             throws NodeException {
-        KeptRestoreCommand.giveBack(control, kept, restoreCommand);
+        SavedRestoreCommand.restore(control, kept, restoreCommand);
         // Set this last, so that its presence in the file implies that all other settings are
         // there.
         control.set("primary_conninfo", conninfo(control.address().node(), rule.primary()));
@@ -84,7 +84,7 @@ final class Repointing {
      * Returns whether the standby was already repointed to the rule's primary through this epoch's
      * slot, and has loaded those settings, which is checked on a new connection.
      */
-    boolean follows(ControlSession control, DurabilityRule rule) throws NodeException {
+    boolean isRepointed(ControlSession control, QuorumRule rule) throws NodeException {
         String node = control.address().node();
         String slot = SlotNames.of(rule.epoch(), node);
         String conninfo = conninfo(node, rule.primary());
@@ -93,16 +93,18 @@ final class Repointing {
                         "primary_slot_name", "primary_conninfo", "synchronous_standby_names");
         if (!slot.equals(files.get("primary_slot_name"))
                 || !Conninfo.same(
-                        String.valueOf(Redial.plain(files.get("primary_conninfo"))), conninfo)
-                || !StandbyNames.NONE.matches(files.get("synchronous_standby_names"))) {
+                        String.valueOf(Redial.stripRedialSpace(files.get("primary_conninfo"))),
+                        conninfo)
+                || !StandbyNames.UNSATISFIABLE.matches(files.get("synchronous_standby_names"))) {
             return false;
         }
-        try (Session fresh = access.look(node)) {
+        try (Session fresh = access.openUnlocked(node)) {
             return fresh.query(
                             "select current_setting('primary_slot_name') = "
                                     + Sql.literal(slot)
                                     + " and rtrim(current_setting('primary_conninfo')) = "
-                                    + Sql.literal(Redial.plain(files.get("primary_conninfo"))),
+                                    + Sql.literal(
+                                            Redial.stripRedialSpace(files.get("primary_conninfo"))),
                             access.timing().step())
                     .isTrue();
         }

@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
  * step 1 takes place before the switchover begins, because it may be too long to block the
  * decider's thread.
  */
-public final class RequestedDrain implements Drain {
+public final class RequestedDrain implements TransactionDrain {
 
     private static final Logger LOG = Logger.getLogger(RequestedDrain.class);
 
@@ -41,10 +41,10 @@ public final class RequestedDrain implements Drain {
     }
 
     @Override
-    public void calm(Standstill standstill) throws NodeException, GivenUp {
+    public void awaitTransactions(WriteHalt standstill) throws NodeException, SwitchoverAborted {
         // Transactions that began during the wait are left to step 3. This call only aborts the
         // switchover if the node is a standby.
-        standstill.blocking(Deadline.after(Duration.ZERO));
+        standstill.awaitOrDescribeBlockers(Deadline.after(Duration.ZERO));
     }
 
     /**
@@ -52,13 +52,13 @@ public final class RequestedDrain implements Drain {
      * clients can still work.
      */
     @Override
-    public void beforePause(Standstill standstill) throws NodeException {
+    public void beforePause(WriteHalt standstill) throws NodeException {
         if (!plan.terminate()) {
             return;
         }
         ClientTransactions transactions = standstill.transactions();
         terminate(transactions, waitedFrom);
-        if (transactions.ofSuperuser(waitedFrom)) {
+        if (transactions.hasSuperuserTransaction(waitedFrom)) {
             // A superuser's session can be terminated only together with all others, so do not
             // keep clients paused for the whole drain timeout.
             pause = context.timing().switchover();
@@ -66,31 +66,31 @@ public final class RequestedDrain implements Drain {
     }
 
     @Override
-    public Deadline whilePaused(Standstill standstill, PoolPauses.Look pools, Epoch epoch)
-            throws NodeException, GivenUp {
+    public Deadline whilePaused(WriteHalt standstill, PoolPauses.PauseWatch pools, Epoch epoch)
+            throws NodeException, SwitchoverAborted {
         ClientTransactions transactions = standstill.transactions();
         String pausedFrom = transactions.now();
         Deadline wait = Deadline.after(pause);
-        boolean drained = wait.poll().until(() -> transactions.ended(pausedFrom));
+        boolean drained = wait.poll().until(() -> transactions.haveEnded(pausedFrom));
         Set<String> missing;
         do {
-            missing = pools.missing(context.spec(), epoch, Deadline.after(POLL));
-            drained = transactions.ended(pausedFrom) || drained;
+            missing = pools.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(POLL));
+            drained = transactions.haveEnded(pausedFrom) || drained;
         } while (!missing.isEmpty() && !wait.passed());
         Deadline rest = Deadline.after(context.timing().switchover());
         if (drained && missing.isEmpty()) {
             return rest;
         }
         if (!plan.terminate()) {
-            throw new GivenUp(
+            throw new SwitchoverAborted(
                     missing.isEmpty()
-                            ? transactions.blocking(pausedFrom) + "; " + plan.advice()
-                            : PoolPauses.notPaused(missing, transactions, plan.advice()));
+                            ? transactions.blockingMessage(pausedFrom) + "; " + plan.advice()
+                            : PoolPauses.notPausedMessage(missing, transactions, plan.advice()));
         }
         // A pool that never paused keeps starting new transactions. Do not terminate those.
         String begunBy = transactions.ago(pause.dividedBy(2));
         terminate(transactions, begunBy);
-        if (transactions.ofSuperuser(begunBy)) {
+        if (transactions.hasSuperuserTransaction(begunBy)) {
             transactions.terminateAll();
         }
         pools.await(context.spec(), epoch, rest);

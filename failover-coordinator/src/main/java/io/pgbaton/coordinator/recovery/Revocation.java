@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.Position;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Raise the promise. Then clear {@code primary_conninfo} and, if set, {@code
- *       restore_command}, which is saved on the node ({@link #write}). Reload.
+ *       restore_command}, which is saved on the node ({@link #clearUpstreamInFiles}). Reload.
  *   <li>Wait until the <em>postmaster</em> has loaded these settings.
  *   <li>Only then request a pause of replay. (Requested together with the reload, the pause can
  *       hang while the walreceiver keeps streaming.) Only the startup process itself can reach the
@@ -113,30 +113,35 @@ public final class Revocation {
      * Revokes and drains a standby and reads its position, in a locked session that is already
      * open. On failure, the caller remains responsible for closing the session.
      */
-    Standby with(String node, ControlSession control) throws NodeException, NotRevoked {
-        Files files = look(control);
+    Standby revokeAndDrain(String node, ControlSession control) throws NodeException, NotRevoked {
+        Files files = readSettings(control);
         control.raisePromise();
-        write(control, files);
-        return written(node, control, files);
+        clearUpstreamInFiles(control, files);
+        return reloadAndRevoke(node, control, files);
     }
 
     /**
      * The relevant settings in a standby's configuration files. No other control session changes
      * them while the lock is held, so they may be read before anything is decided.
      *
-     * @param unnamed whether {@code synchronous_standby_names} is already {@link StandbyNames#NONE}
+     * @param standbyNamesAreNone whether {@code synchronous_standby_names} is already {@link
+     *     StandbyNames#UNSATISFIABLE}
      * @param restoreCommand the {@code restore_command}, or null if there is none
      * @param upstream whether {@code primary_conninfo} is set
      * @param slot the {@code primary_slot_name}, which may instead hold a flag such as {@link
      *     SlotNames#KEEP_PAUSE}
      */
-    record Files(boolean unnamed, @Nullable String restoreCommand, boolean upstream, String slot) {
+    record Files(
+            boolean standbyNamesAreNone,
+            @Nullable String restoreCommand,
+            boolean upstream,
+            String slot) {
 
         /**
          * Returns whether a pause of replay, if there is one, was requested by an operator. pgbaton
          * pauses only standbys that have no upstream.
          */
-        boolean pauseIsOperators() {
+        boolean isOperatorPause() {
             return upstream || slot.equals(SlotNames.KEEP_PAUSE);
         }
     }
@@ -145,19 +150,19 @@ public final class Revocation {
      * Reads the standby's settings without changing anything. Throws {@link NotRevoked} if the node
      * is not a standby.
      */
-    Files look(ControlSession control) throws NodeException, NotRevoked {
+    Files readSettings(ControlSession control) throws NodeException, NotRevoked {
         if (!control.execute("select pg_is_in_recovery()").isTrue()) {
             throw new NotRevoked("is not a standby");
         }
         Map<String, String> files =
                 control.fileSettings(
                         "synchronous_standby_names",
-                        KeptRestoreCommand.SETTING,
+                        SavedRestoreCommand.SETTING,
                         "primary_conninfo",
                         "primary_slot_name");
-        String restore = files.get(KeptRestoreCommand.SETTING);
+        String restore = files.get(SavedRestoreCommand.SETTING);
         return new Files(
-                StandbyNames.NONE.matches(files.get("synchronous_standby_names")),
+                StandbyNames.UNSATISFIABLE.matches(files.get("synchronous_standby_names")),
                 restore == null || restore.isEmpty() ? null : restore,
                 !files.getOrDefault("primary_conninfo", "").isEmpty(),
                 files.getOrDefault("primary_slot_name", ""));
@@ -169,33 +174,33 @@ public final class Revocation {
      *
      * @return whether the standby's replay is paused or delayed
      */
-    boolean write(ControlSession control, Files files) throws NodeException {
+    boolean clearUpstreamInFiles(ControlSession control, Files files) throws NodeException {
         ReplayMode mode = ReplayMode.read(control);
-        if (!files.unnamed()) {
-            control.set("synchronous_standby_names", StandbyNames.NONE.value());
+        if (!files.standbyNamesAreNone()) {
+            control.set("synchronous_standby_names", StandbyNames.UNSATISFIABLE.value());
         }
         if (mode.paused() && files.upstream()) {
             control.set("primary_slot_name", SlotNames.KEEP_PAUSE);
         }
         control.set("primary_conninfo", "");
-        KeptRestoreCommand.take(control, files.restoreCommand());
+        SavedRestoreCommand.saveAndClear(control, files.restoreCommand());
         return mode.pausedOrDelayed();
     }
 
     /**
-     * Completes the revocation after {@link #write}: reloads, performs the handshake, drains the
-     * standby, and reads its position.
+     * Completes the revocation after {@link #clearUpstreamInFiles}: reloads, performs the
+     * handshake, drains the standby, and reads its position.
      */
-    Standby written(String node, ControlSession control, Files files)
+    Standby reloadAndRevoke(String node, ControlSession control, Files files)
             throws NodeException, NotRevoked {
         control.reload();
         awaitLoaded(node, control);
-        Rows replay = park(control, files);
-        Session replication = access.replication(node);
+        Rows replay = pauseHandshake(control, files);
+        Session replication = access.openReplication(node);
         try {
             drain(control, files, replay);
             List<Rows> read = control.execute(Positions.END, FACTS);
-            Position position = new Positions(control, replication).read(read.getFirst());
+            WalPosition position = new Positions(control, replication).read(read.getFirst());
             return new Standby(
                     facts(node, read.getLast(), position, files.restoreCommand()),
                     control,
@@ -224,19 +229,20 @@ public final class Revocation {
      * (by a previous decider, or by an operator who is being overridden) is therefore lifted first,
      * and replay must be seen to leave it.
      */
-    private Rows park(ControlSession control, Files files) throws NodeException, NotRevoked {
+    private Rows pauseHandshake(ControlSession control, Files files)
+            throws NodeException, NotRevoked {
         Poll poll = Poll.within(access.timing().step());
         Rows now = state(control);
         boolean paused = !"not paused".equals(now.get(0, "pause"));
         if (spareHeld
                 && paused
-                && (files.pauseIsOperators() || ReplayMode.read(control).delayed())) {
-            throw held(control, files, files.pauseIsOperators(), true);
+                && (files.isOperatorPause() || ReplayMode.read(control).delayed())) {
+            throw flagAsHeld(control, files, files.isOperatorPause(), true);
         }
         if (waitsForDelay(now)) {
-            throw held(control, files, true, false);
+            throw flagAsHeld(control, files, true, false);
         }
-        if (paused && files.pauseIsOperators()) {
+        if (paused && files.isOperatorPause()) {
             LOG.warnf(
                     "resuming replay that an operator paused, because the node is needed node=%s",
                     control.address().node());
@@ -254,19 +260,19 @@ public final class Revocation {
         }
         boolean[] delayed = new boolean[1];
         boolean ended =
-                pausedWithoutReceiver(control, now)
+                advanceHandshake(control, now)
                         || poll.until(
                                 () -> {
                                     Rows state = state(control);
                                     delayed[0] = waitsForDelay(state);
-                                    return delayed[0] || pausedWithoutReceiver(control, state);
+                                    return delayed[0] || advanceHandshake(control, state);
                                 });
         if (!ended) {
             throw new NotRevoked(WOULD_NOT_PAUSE);
         }
         Rows replay = control.execute("select pg_wal_replay_resume()", REPLAY).getLast();
         if (delayed[0]) {
-            throw held(control, files, true, false);
+            throw flagAsHeld(control, files, true, false);
         }
         return replay;
     }
@@ -282,7 +288,7 @@ public final class Revocation {
      * @param mark whether pgbaton has no pause of its own on the standby; if so, the standby is
      *     flagged so that any pause is later recognized as an operator's
      */
-    private static ReplayHeld held(
+    private static ReplayHeld flagAsHeld(
             ControlSession control, Files files, boolean mark, boolean paused)
             throws NodeException {
         boolean marked = SlotNames.KEEP_PAUSE.equals(control.fileSetting("primary_slot_name"));
@@ -296,14 +302,14 @@ public final class Revocation {
      * Advances the pause handshake by one step, requesting the pause once the walreceiver has
      * exited. Returns true when replay is paused and there is no walreceiver.
      */
-    private boolean pausedWithoutReceiver(ControlSession control, Rows state) throws NodeException {
+    private boolean advanceHandshake(ControlSession control, Rows state) throws NodeException {
         if (!"t".equals(state.get(0, "standby"))) {
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
                     control.address() + " left recovery while it was being revoked");
         }
-        ReplayBlockers.end(control, state.get(0, "waits"));
+        ReplayBlockers.terminate(control, state.get(0, "waits"));
         boolean receiver = !"0".equals(state.get(0, "receivers"));
         switch (String.valueOf(state.get(0, "pause"))) {
             case "paused" -> {
@@ -349,7 +355,7 @@ public final class Revocation {
                         () -> {
                             Rows state = control.execute(REPLAY);
                             String waits = state.get(0, "waits");
-                            ReplayBlockers.end(control, waits);
+                            ReplayBlockers.terminate(control, waits);
                             long now = System.nanoTime();
                             boolean parks = waits != null && PARKED.contains(waits);
                             if (!parks || parkedSince[0] == 0) {
@@ -360,7 +366,7 @@ public final class Revocation {
                             return delayed[0] || parked || hasReplayedAll(state);
                         });
         if (delayed[0]) {
-            throw held(control, files, true, false);
+            throw flagAsHeld(control, files, true, false);
         }
         if (!drained) {
             throw new NotRevoked("did not replay what it received in time");
@@ -376,7 +382,7 @@ public final class Revocation {
     }
 
     private static Revoked facts(
-            String node, Rows facts, Position position, @Nullable String restore) {
+            String node, Rows facts, WalPosition position, @Nullable String restore) {
         return new Revoked(
                 node,
                 position,

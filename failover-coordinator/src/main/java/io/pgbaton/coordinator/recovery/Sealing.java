@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.RecoveryCompleted;
@@ -27,7 +27,7 @@ public final class Sealing {
 
     /** Returns a topology in which the given quorum rule applies from now on. */
     public static Topology topology(
-            RecoveryContext context, DurabilityRule rule, int timeline, String why) {
+            RecoveryContext context, QuorumRule rule, int timeline, String why) {
         return new Topology(
                 rule.epoch(), rule.primary(), rule, null, timeline, context.clock().instant(), why);
     }
@@ -51,7 +51,7 @@ public final class Sealing {
     }
 
     /** Publishes the new topology, and the event that the recovery has completed. */
-    public static void tell(
+    public static void publish(
             RecoveryContext context,
             Topology topology,
             Journal journal,
@@ -59,7 +59,7 @@ public final class Sealing {
             List<String> toRejoin,
             Instant at) {
         String cluster = context.spec().name();
-        context.tellTopology(topology);
+        context.publishTopology(topology);
         context.events()
                 .publish(
                         new RecoveryCompleted(
@@ -90,7 +90,7 @@ public final class Sealing {
     }
 
     /** Returns the event that announces a topology. */
-    static TopologyChanged changed(ClusterSpec spec, Topology topology) {
+    static TopologyChanged topologyEvent(ClusterSpec spec, Topology topology) {
         return new TopologyChanged(
                 spec.name(),
                 topology.epoch().number(),

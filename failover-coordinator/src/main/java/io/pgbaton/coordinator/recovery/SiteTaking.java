@@ -1,17 +1,17 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Sql;
 import io.pgbaton.coordinator.domain.Baton;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SiteTaking {
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final Sites sites;
 
-    public SiteTaking(RecoveryContext context, JournalBook book, Sites sites) {
+    public SiteTaking(RecoveryContext context, JournalStore book, Sites sites) {
         this.context = context;
         this.book = book;
         this.sites = sites;
@@ -41,10 +41,10 @@ public final class SiteTaking {
      *
      * @param known the newest known epoch of the other site
      */
-    public Journal await(Epoch known, String why) {
+    public Journal openWaitingJournal(Epoch known, String why) {
         Journal journal =
                 planned(Journal.Kind.SWITCHOVER, after(known), topology().primary(), why)
-                        .with(step(Journal.AWAITING, null));
+                        .withStep(step(Journal.AWAITING, null));
         return begin(journal, null);
     }
 
@@ -57,12 +57,15 @@ public final class SiteTaking {
      */
     public Optional<Journal> claim(Baton baton, String node) {
         Journal journal =
-                book.open()
-                        .filter(open -> open.awaits() && open.epoch().compareTo(baton.epoch()) > 0)
+                book.openJournal()
+                        .filter(
+                                open ->
+                                        open.awaitingBaton()
+                                                && open.epoch().compareTo(baton.epoch()) > 0)
                         .map(book::takeOver)
                         .orElseGet(
                                 () ->
-                                        await(
+                                        openWaitingJournal(
                                                 baton.epoch(),
                                                 "site "
                                                         + sites.other()
@@ -70,14 +73,14 @@ public final class SiteTaking {
         String there =
                 "select pg_is_in_recovery() and exists (select from pgbaton.site where epoch = %s and site = %s)"
                         .formatted(baton.epoch(), Sql.literal(baton.site()));
-        try (ControlSession control = context.access(journal.promise()).control(node)) {
-            if (!baton.canBeTaken(sites, topology().epoch(), control.promised())
+        try (ControlSession control = context.access(journal.promise()).openControl(node)) {
+            if (!baton.canBeTaken(sites, topology().epoch(), control.readPromise())
                     || !control.execute(there).isTrue()) {
                 return Optional.empty();
             }
             control.raisePromise();
             return Optional.of(journal);
-        } catch (NodeException | PromiseForbids e) {
+        } catch (NodeException | HigherPromiseException e) {
             return Optional.empty();
         }
     }
@@ -88,11 +91,11 @@ public final class SiteTaking {
      * @param standbys the standbys that must all be revoked before a candidate is chosen, including
      *     the node that was claimed
      */
-    public void take(Journal claimed, Collection<String> standbys) {
+    public void beginTakeover(Journal claimed, Collection<String> standbys) {
         book.site()
-                .take(
-                        claimed.with(step(Journal.TAKING, "by " + String.join(", ", standbys))),
-                        base(standbys));
+                .beginTakeover(
+                        claimed.withStep(step(Journal.TAKING, "by " + String.join(", ", standbys))),
+                        baseTopology(standbys));
     }
 
     /**
@@ -101,10 +104,10 @@ public final class SiteTaking {
      * @param known the newest epoch that any node is known to have promised
      * @param standbys the standbys that must all be revoked before a candidate is chosen
      */
-    public void force(Epoch known, Collection<String> standbys, String why) {
+    public void beginForcedFailover(Epoch known, Collection<String> standbys, String why) {
         begin(
                 planned(Journal.Kind.FAILOVER, after(known), topology().primary(), why),
-                base(standbys));
+                baseTopology(standbys));
     }
 
     /**
@@ -114,11 +117,15 @@ public final class SiteTaking {
      *
      * @param known the newest epoch that any node is known to have promised
      */
-    public void serveOn(Epoch known, String why) {
-        String primary = book.open().map(Journal::oldPrimary).orElse(topology().primary());
+    public void forceStayActive(Epoch known, String why) {
+        String primary = book.openJournal().map(Journal::oldPrimary).orElse(topology().primary());
         begin(
-                planned(Journal.Kind.SWITCHOVER, sites.beyond(newest(known)), primary, why)
-                        .with(step(Journal.GIVEN_UP, why)),
+                planned(
+                                Journal.Kind.SWITCHOVER,
+                                sites.firstEpochAboveUnseen(newest(known)),
+                                primary,
+                                why)
+                        .withStep(step(Journal.GIVEN_UP, why)),
                 null);
     }
 
@@ -127,16 +134,15 @@ public final class SiteTaking {
      * must then revoke all of them, because any one may be the only node with the newest commit
      * (I3).
      */
-    private Topology base(Collection<String> standbys) {
+    private Topology baseTopology(Collection<String> standbys) {
         Topology followed = topology();
         return followed.withRule(
-                new DurabilityRule(
-                        followed.epoch(), followed.primary(), new TreeSet<>(standbys), 1),
+                new QuorumRule(followed.epoch(), followed.primary(), new TreeSet<>(standbys), 1),
                 followed.why());
     }
 
     private Journal begin(Journal journal, @Nullable Topology base) {
-        book.site().begin(journal, book.open().orElse(null), context.nodes(), base);
+        book.site().begin(journal, book.openJournal().orElse(null), context.nodes(), base);
         context.tellStarted(journal, false);
         return journal;
     }
@@ -144,15 +150,17 @@ public final class SiteTaking {
     private Journal planned(Journal.Kind kind, Epoch epoch, String primary, String why) {
         Journal begun =
                 Journal.begin(epoch, book.token(), kind, primary, why, context.clock().instant());
-        return begun.phase() == RecoveryPhase.REVOKING ? begun : begun.in(RecoveryPhase.REVOKING);
+        return begun.phase() == RecoveryPhase.REVOKING
+                ? begun
+                : begun.withPhase(RecoveryPhase.REVOKING);
     }
 
     private Epoch after(Epoch known) {
-        return sites.after(newest(known));
+        return sites.nextEpochAfter(newest(known));
     }
 
     private Epoch newest(Epoch known) {
-        return Collections.max(List.of(known, book.newest().epoch()));
+        return Collections.max(List.of(known, book.highestPossiblePromise().epoch()));
     }
 
     private Journal.Step step(String name, @Nullable String detail) {

@@ -27,7 +27,7 @@ public final class SqlFence {
      * @return whether the node was fenced; false for a standby, or if fencing was stopped
      */
     public boolean fence(String node, BooleanSupplier wanted) throws NodeException {
-        try (ControlSession control = access.control(node)) {
+        try (ControlSession control = access.openControl(node)) {
             if (control.execute("select pg_is_in_recovery()").isTrue()) {
                 return false;
             }

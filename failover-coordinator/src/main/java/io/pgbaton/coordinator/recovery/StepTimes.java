@@ -24,7 +24,7 @@ public final class StepTimes {
     }
 
     /** Records that a step has just ended. */
-    public void ended(String step, @Nullable String detail) {
+    public void recordStepEnd(String step, @Nullable String detail) {
         long now = System.nanoTime();
         double took = (now - last) / 1e6;
         last = now;
@@ -34,10 +34,10 @@ public final class StepTimes {
     }
 
     /** Returns a copy of the journal with the steps that have ended since the previous call. */
-    public Journal into(Journal journal) {
+    public Journal addTo(Journal journal) {
         Journal all = journal;
         for (Journal.Step step : pending) {
-            all = all.with(step);
+            all = all.withStep(step);
         }
         pending.clear();
         return all;

@@ -37,8 +37,8 @@ public final class StorageCheck {
      * Runs the check, and returns the pre-flight report with its result added. Takes at most a few
      * statement timeouts.
      */
-    public SwitchoverReport checked(SwitchoverReport report) {
-        Map<String, String> against = objections();
+    public SwitchoverReport checkAndReport(SwitchoverReport report) {
+        Map<String, String> against = collectErrors();
         List<Check> checks = new ArrayList<>(report.checks());
         checks.add(
                 new Check(
@@ -51,9 +51,10 @@ public final class StorageCheck {
     }
 
     /** Returns the error for each node that could not store the setting. */
-    SortedMap<String, String> objections() {
+    SortedMap<String, String> collectErrors() {
         Map<String, AsyncStep<Boolean>> tries = new TreeMap<>();
-        nodes.forEach(node -> tries.put(node, AsyncStep.start("room-" + node, () -> stores(node))));
+        nodes.forEach(
+                node -> tries.put(node, AsyncStep.start("room-" + node, () -> writePromise(node))));
         SortedMap<String, String> against = new TreeMap<>();
         tries.forEach(
                 (node, storing) -> {
@@ -70,9 +71,9 @@ public final class StorageCheck {
      * Writes the promise even if the node already has it, because the purpose is to test writing
      * the file.
      */
-    private boolean stores(String node) throws NodeException {
-        try (ControlSession control = access.control(node)) {
-            control.set(Promise.SETTING, control.mine().toString());
+    private boolean writePromise(String node) throws NodeException {
+        try (ControlSession control = access.openControl(node)) {
+            control.set(Promise.SETTING, control.ownPromise().toString());
             return true;
         }
     }

@@ -1,20 +1,20 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Revoked;
 import io.pgbaton.coordinator.domain.SwitchoverChoice;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  *   <li>Write the settings that fence the primary and revoke the standbys, without reloading.
  *   <li>Journal REVOKING, which pauses the pools. Each pool reports when no transaction runs in it.
  *       Wait for the transactions of directly connected clients to end.
- *   <li>Stop all writes on the old primary ({@link Standstill}) [V8], and wait until the candidate
+ *   <li>Stop all writes on the old primary ({@link WriteHalt}) [V8], and wait until the candidate
  *       has flushed all of its WAL.
  *   <li>Revoke and drain every standby, and read their positions, as in a recovery.
  *   <li>Choose the requested candidate or none ({@link SwitchoverChoice}) [H6]. Journal PROMOTING,
@@ -54,12 +54,12 @@ public final class Switchover {
             "the active coordinator failed or lost its lease during the switchover";
 
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PoolPauses pauses;
     private final StepTimes times;
 
     /** Creates one run of a switchover, which executes on the calling thread. */
-    public Switchover(RecoveryContext context, JournalBook book, PoolPauses pauses) {
+    public Switchover(RecoveryContext context, JournalStore book, PoolPauses pauses) {
         this.context = context;
         this.book = book;
         this.pauses = pauses;
@@ -70,15 +70,18 @@ public final class Switchover {
      * Runs the whole switchover, with the default handling of running transactions.
      *
      * @param preflight a pre-flight report in which all checks passed
-     * @throws GivenUp if the switchover cannot begin; nothing was changed, and no client was paused
+     * @throws SwitchoverAborted if the switchover cannot begin; nothing was changed, and no client
+     *     was paused
      */
-    public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight) throws GivenUp {
-        return begin(request, preflight, Drain.usual(context));
+    public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight)
+            throws SwitchoverAborted {
+        return begin(request, preflight, TransactionDrain.defaultDrain(context));
     }
 
     /** Runs the whole switchover, and handles running transactions as {@code drain} specifies. */
-    public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight, Drain drain)
-            throws GivenUp {
+    public Outcome begin(
+            SwitchoverRequest request, SwitchoverReport preflight, TransactionDrain drain)
+            throws SwitchoverAborted {
         String to = Objects.requireNonNull(preflight.to(), "a candidate");
         Journal planned =
                 book.succession()
@@ -88,25 +91,25 @@ public final class Switchover {
                                 "to " + to + ", requested by " + request.author(),
                                 context.clock().instant());
         NodeAccess access = context.access(planned.promise());
-        try (PoolPauses.Look look = pauses.look();
-                Standstill standstill = new Standstill(access, planned.oldPrimary());
+        try (PoolPauses.PauseWatch look = pauses.startWatching();
+                WriteHalt standstill = new WriteHalt(access, planned.oldPrimary());
                 ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, context.nodesWithout(planned.oldPrimary()));
-            awaitCalm(standstill, drain);
+            awaitTransactions(standstill, drain);
             Journal preparing = book.succession().begin(planned, request, preflight);
-            times.ended("own", null);
+            times.recordStepEnd("own", null);
             context.tellStarted(preparing, false);
             try {
                 drain.beforePause(standstill);
                 standstill.prepare();
-            } catch (NodeException | PromiseForbids e) {
+            } catch (NodeException | HigherPromiseException e) {
                 return takeBack(preparing, e, standstill, revocation);
             }
             revocation.prepare();
             revocation.awaitPrepared(context.timing().settle());
-            times.ended("prepare", null);
-            Journal revoking = book.write(times.into(preparing).in(RecoveryPhase.REVOKING));
-            times.ended("revoking-journaled", null);
+            times.recordStepEnd("prepare", null);
+            Journal revoking = book.write(times.addTo(preparing).withPhase(RecoveryPhase.REVOKING));
+            times.recordStepEnd("revoking-journaled", null);
             return handOver(access, revoking, to, look, drain, standstill, revocation);
         }
     }
@@ -115,13 +118,14 @@ public final class Switchover {
      * Waits for the running transactions, so that a long one is detected before any client is
      * paused.
      */
-    private void awaitCalm(Standstill standstill, Drain drain) throws GivenUp {
+    private void awaitTransactions(WriteHalt standstill, TransactionDrain drain)
+            throws SwitchoverAborted {
         try {
-            drain.calm(standstill);
-        } catch (NodeException | PromiseForbids e) {
-            throw new GivenUp(String.valueOf(e.getMessage()));
+            drain.awaitTransactions(standstill);
+        } catch (NodeException | HigherPromiseException e) {
+            throw new SwitchoverAborted(String.valueOf(e.getMessage()));
         }
-        times.ended("calm", null);
+        times.recordStepEnd("calm", null);
     }
 
     /** Continues the open journal of a switchover, which this decider or a predecessor began. */
@@ -131,19 +135,19 @@ public final class Switchover {
         if (foreign) {
             context.tellStarted(journal, true);
         }
-        if (context.spec().isFar(journal.oldPrimary())) {
+        if (context.spec().isRemote(journal.oldPrimary())) {
             // The old primary is at the other site, so this site cannot roll back to it.
             return new Recovery(context, book).resume(journal);
         }
         return switch (journal.phase()) {
             case PREPARING, REVOKING -> {
-                Outcome back = rollBack(journal, journal.givenUpFor().orElse(LOST));
+                Outcome back = rollBack(journal, journal.abortReason().orElse(LOST));
                 // Continue as a recovery only if the journal is still in REVOKING. Once the
                 // re-adoption has begun, its phase determines how to continue.
                 Optional<Journal> untouched =
-                        book.open()
+                        book.openJournal()
                                 .filter(now -> now.phase() == RecoveryPhase.REVOKING)
-                                .filter(this::mayGoOnWithoutOldPrimary);
+                                .filter(this::canContinueWithoutOldPrimary);
                 yield back instanceof Outcome.Open && untouched.isPresent()
                         ? new Recovery(context, book).resume(untouched.get())
                         : back;
@@ -157,40 +161,41 @@ public final class Switchover {
      * that requires an operator's forced failover, because an unreachable old primary may still be
      * acknowledging commits that no other node has.
      */
-    private boolean mayGoOnWithoutOldPrimary(Journal open) {
-        return open.ordered() || topology().rules().stream().allMatch(DurabilityRule::synchronous);
+    private boolean canContinueWithoutOldPrimary(Journal open) {
+        return open.forced() || topology().rules().stream().allMatch(QuorumRule::synchronous);
     }
 
     private Outcome handOver(
             NodeAccess access,
             Journal journal,
             String to,
-            PoolPauses.Look look,
-            Drain drain,
-            Standstill standstill,
+            PoolPauses.PauseWatch look,
+            TransactionDrain drain,
+            WriteHalt standstill,
             ParallelRevocation revocation) {
         Journal chosen;
         try {
             Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
-            times.ended("pause", null);
+            times.recordStepEnd("pause", null);
             Lsn flushed =
-                    standstill.reach(topology().epoch(), to, held(revocation, false), deadline);
-            times.ended("standstill", "at " + flushed);
+                    standstill.haltAndAwaitCandidate(
+                            topology().epoch(), to, heldStandbys(revocation, false), deadline);
+            times.recordStepEnd("standstill", "at " + flushed);
             chosen = choose(journal, to, flushed, revocation, deadline);
             // Promotable held standbys are disconnected only now, because until here a rollback
             // might have needed their acknowledgements.
-            standstill.endStreams(held(revocation, true), deadline);
-        } catch (GivenUp | NodeException | PromiseForbids e) {
+            standstill.terminateWalsenders(heldStandbys(revocation, true), deadline);
+        } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
             return takeBack(journal, e, standstill, revocation);
         }
-        return new Continuation(context, book, times, access).fresh(chosen, revocation);
+        return new PromoteAndSeal(context, book, times, access).runAfterChoice(chosen, revocation);
     }
 
     /**
      * Returns the paused or delayed standbys that were not revoked: either the promotable ones or
      * the others.
      */
-    private Set<String> held(ParallelRevocation revocation, boolean promotable) {
+    private Set<String> heldStandbys(ParallelRevocation revocation, boolean promotable) {
         return revocation.pausedOrDelayed().stream()
                 .filter(node -> !revocation.revoked().containsKey(node))
                 .filter(node -> context.spec().nodeOrThrow(node).promotable() == promotable)
@@ -198,7 +203,7 @@ public final class Switchover {
     }
 
     private Outcome takeBack(
-            Journal journal, Exception why, Standstill standstill, ParallelRevocation revocation) {
+            Journal journal, Exception why, WriteHalt standstill, ParallelRevocation revocation) {
         standstill.close();
         revocation.close();
         return rollBack(journal, String.valueOf(why.getMessage()));
@@ -210,12 +215,12 @@ public final class Switchover {
             Lsn flushed,
             ParallelRevocation revocation,
             Deadline deadline)
-            throws GivenUp {
-        List<DurabilityRule> rules = Quorum.rules(topology(), book.epochs());
-        revocation.gather(
+            throws SwitchoverAborted {
+        List<QuorumRule> rules = Quorum.rules(topology(), book.epochs());
+        revocation.revokeAll(
                 context.timing().settle(),
-                nodes -> nodes.contains(to) && Quorum.enough(rules, nodes));
-        times.ended("revoke", "revoked " + revocation.revoked().keySet());
+                nodes -> nodes.contains(to) && Quorum.hasEnoughRevoked(rules, nodes));
+        times.recordStepEnd("revoke", "revoked " + revocation.revoked().keySet());
         List<Revoked> revoked = revocation.revoked().values().stream().map(Standby::facts).toList();
         CandidateChoice.Outcome outcome =
                 SwitchoverChoice.choose(
@@ -229,14 +234,14 @@ public final class Switchover {
         return switch (outcome) {
             case CandidateChoice.Outcome.Refused(Veto veto, Map<String, String> nodes) -> {
                 Map<String, String> reasons = new TreeMap<>(nodes);
-                reasons.putAll(revocation.against());
-                throw new GivenUp(veto.text() + ": " + reasons);
+                reasons.putAll(revocation.failureReasons());
+                throw new SwitchoverAborted(veto.text() + ": " + reasons);
             }
             case CandidateChoice.Outcome.Chosen(Journal.Candidate candidate) -> {
                 if (deadline.passed()) {
-                    throw new GivenUp("the standbys took too long to be revoked");
+                    throw new SwitchoverAborted("the standbys took too long to be revoked");
                 }
-                yield journal.choosing(candidate, Recovery.restoreCommands(revoked));
+                yield journal.withCandidate(candidate, Recovery.restoreCommands(revoked));
             }
         };
     }
@@ -246,30 +251,30 @@ public final class Switchover {
      * is journaled first, so that whichever decider completes the rollback can report it.
      */
     private Outcome rollBack(Journal journal, String why) {
-        requireStill(journal);
+        requireSamePhase(journal);
         Journal told = journal;
-        if (journal.givenUpFor().isEmpty()) {
-            times.ended(Journal.GIVEN_UP, why);
-            told = times.into(journal);
+        if (journal.abortReason().isEmpty()) {
+            times.recordStepEnd(Journal.GIVEN_UP, why);
+            told = times.addTo(journal);
         }
         if (told.phase() == RecoveryPhase.PREPARING) {
-            told = told.in(RecoveryPhase.REVOKING);
+            told = told.withPhase(RecoveryPhase.REVOKING);
         }
         if (!told.equals(journal)) {
             book.write(told);
         }
         Outcome outcome =
                 new Readoption(context, book, times, context.access(journal.promise()))
-                        .instead(told, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
-        return outcome instanceof Outcome.Sealed ? new Outcome.GivenUp(why) : outcome;
+                        .tryInsteadOfPromotion(told, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
+        return outcome instanceof Outcome.Sealed ? new Outcome.RolledBack(why) : outcome;
     }
 
     /**
      * Throws if the journal has moved to another phase. This prevents a rollback after the point of
      * no return, whatever has failed.
      */
-    private void requireStill(Journal journal) {
-        RecoveryPhase stands = book.open().map(Journal::phase).orElse(RecoveryPhase.DONE);
+    private void requireSamePhase(Journal journal) {
+        RecoveryPhase stands = book.openJournal().map(Journal::phase).orElse(RecoveryPhase.DONE);
         if (stands != journal.phase()) {
             throw new IllegalStateException(
                     "epoch " + journal.epoch() + " is " + stands + ", not " + journal.phase());

@@ -36,7 +36,7 @@ public final class WaitProof {
      * Resets {@code synchronous_standby_names} to empty after a failed test, so that commits do not
      * wait for a standby that does not exist.
      */
-    public static void giveUp(ControlSession primary) throws NodeException {
+    public static void resetStandbyNames(ControlSession primary) throws NodeException {
         primary.set("synchronous_standby_names", StandbyNames.EMPTY.value());
         primary.reload();
     }
@@ -47,21 +47,24 @@ public final class WaitProof {
      *
      * @return false if no commit was seen waiting before the timeout
      */
-    public boolean holds(ControlSession primary) throws NodeException {
+    public boolean blockCommitsAndVerifyWait(ControlSession primary) throws NodeException {
         primary.raisePromise();
-        primary.set("synchronous_standby_names", StandbyNames.NONE.value());
+        primary.set("synchronous_standby_names", StandbyNames.UNSATISFIABLE.value());
         primary.reload();
         Poll poll = Poll.within(access.timing().step());
-        return poll.until(() -> access.hasLoaded(primary.address().node(), StandbyNames.NONE))
-                && poll.until(() -> waits(primary));
+        return poll.until(
+                        () ->
+                                access.hasLoaded(
+                                        primary.address().node(), StandbyNames.UNSATISFIABLE))
+                && poll.until(() -> verifyCommitWaits(primary));
     }
 
     /**
      * Starts one commit, and returns whether it is seen waiting for a standby. Returns false as
      * soon as the commit completes instead.
      */
-    private boolean waits(ControlSession primary) throws NodeException {
-        Session probe = access.look(primary.address().node());
+    private boolean verifyCommitWaits(ControlSession primary) throws NodeException {
+        Session probe = access.openUnlocked(primary.address().node());
         AtomicBoolean returned = new AtomicBoolean();
         Duration bound = access.timing().step();
         try {

@@ -77,7 +77,7 @@ final class Notes {
      * Returns whether two values are equal in the JSON form stored in the database, in which times
      * are rounded.
      */
-    static boolean same(Object one, Object other) {
+    static boolean equalAsJson(Object one, Object other) {
         return Json.write(one).equals(Json.write(other));
     }
 }

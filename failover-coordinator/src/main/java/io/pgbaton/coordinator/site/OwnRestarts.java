@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Since;
+import io.pgbaton.coordinator.domain.Timers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class OwnRestarts {
     private static final Duration AGAIN = Duration.ofMinutes(1);
 
     private final SiteContext site;
-    private final Since since = new Since(System::nanoTime);
+    private final Timers since = new Timers(System::nanoTime);
 
     private final Set<String> tried = new HashSet<>();
 
@@ -31,12 +31,12 @@ final class OwnRestarts {
     }
 
     /** Restarts a fenced node, which still runs as a primary but cannot acknowledge commits. */
-    void fenced(String node) {
+    void restartFenced(String node) {
         later(node, "is a former primary that is still running", "", Optional.empty());
     }
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
-    void astray(String node, Rejoin.How cure) {
+    void restartDiverged(String node, Rejoin.How cure) {
         // Only the node's host can determine whether a rewind helps. If one restart has not
         // fixed the node, it needs a re-clone.
         boolean copied = cure == Rejoin.How.RECLONED || (since.isDue(node) && !tried.add(node));
@@ -54,14 +54,14 @@ final class OwnRestarts {
      * Resolves a node's alert and forgets its earlier restarts, because it is now the current
      * primary or follows it. A later problem is unrelated to those restarts.
      */
-    void returned(String node) {
+    void markRejoined(String node) {
         since.postpone(node, Duration.ZERO);
         tried.remove(node);
         Alert.ofNode(site.recovery(), node, ALERT).clear();
     }
 
     private void later(String node, String ill, String option, Optional<String> forbidden) {
-        if (!since.due(node, AGAIN)) {
+        if (!since.claimIfDue(node, AGAIN)) {
             return;
         }
         Thread.ofVirtual()
@@ -80,7 +80,7 @@ final class OwnRestarts {
                             trouble.ifPresent(
                                     why ->
                                             Alert.ofNode(site.recovery(), node, ALERT)
-                                                    .open(
+                                                    .raise(
                                                             Severity.WARNING,
                                                             "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
                                                                     .formatted(

@@ -4,12 +4,12 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.SiteChecks;
 import io.pgbaton.coordinator.domain.SiteRole;
-import io.pgbaton.coordinator.domain.SiteSight;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import org.jboss.logging.Logger;
 record SiteContext(
         DeciderContext decider,
         RecoveryContext recovery,
-        JournalBook book,
-        NodeLooks looks,
-        Chores chores) {
+        JournalStore book,
+        NodePoller looks,
+        BackgroundTasks chores) {
     ClusterSpec spec() {
         return recovery.spec();
     }
@@ -40,21 +40,21 @@ record SiteContext(
      * Returns the inputs that determine this site's role: the given state of the nodes, and the
      * etcd keys as last read.
      */
-    SiteRole standing(SiteSight sight) {
+    SiteRole roleInputs(SiteSnapshot sight) {
         return new SiteRole(
                 sight,
                 book.topology().orElse(null),
-                book.open().orElse(null),
-                book.newest().epoch(),
+                book.openJournal().orElse(null),
+                book.highestPossiblePromise().epoch(),
                 book.site().record().orElse(null));
     }
 
-    SiteChecks checks(SiteSight sight, Topology topology) {
+    SiteChecks checks(SiteSnapshot sight, Topology topology) {
         return new SiteChecks(
                 sight,
                 topology,
                 book.requests().holdInForce(now()).orElse(null),
-                decider.pools().now());
+                decider.pools().reachabilityByPool());
     }
 
     PoolPauses pauses() {
@@ -71,8 +71,8 @@ record SiteContext(
      * Runs the work outside the decider's thread, unless work with the same name is running or
      * ended less than {@code again} ago.
      */
-    void later(String what, Duration again, NodeWork work) {
-        chores.later(
+    void runInBackground(String what, Duration again, NodeWork work) {
+        chores.runInBackground(
                 what,
                 again,
                 () -> {

@@ -8,18 +8,18 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.connect.node.Login;
-import io.pgbaton.coordinator.context.Chores;
+import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.Refusals;
-import io.pgbaton.coordinator.domain.Since;
 import io.pgbaton.coordinator.domain.SiteRole;
-import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import io.pgbaton.operations.alerts.TellingPace;
+import io.pgbaton.operations.alerts.AlertClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,16 +44,16 @@ public final class SiteEngine implements Engine {
     private static final Duration UNSURE = Duration.ofSeconds(3);
 
     private final SiteContext site;
-    private final Supplier<HomeEngine> homes;
-    private final FarUpkeep far;
+    private final Supplier<ActiveSiteEngine> homes;
+    private final StandbySiteMaintenance far;
     private final OwnRestarts restarts;
-    private final Giving giving;
-    private final Following following;
-    private final Taking taking;
-    private final TakeOrders orders;
-    private final SiteNews news;
-    private final Since since = new Since(System::nanoTime);
-    private HomeEngine home;
+    private final ActiveSiteHandover giving;
+    private final StandbySiteDuties following;
+    private final StandbySiteTakeover taking;
+    private final SiteActivationHandler orders;
+    private final SiteAlerts news;
+    private final Timers since = new Timers(System::nanoTime);
+    private ActiveSiteEngine home;
     private Refusals refusals;
     private SiteReport.@Nullable Role last;
 
@@ -66,37 +66,37 @@ public final class SiteEngine implements Engine {
     public SiteEngine(
             DeciderContext decider,
             RecoveryContext context,
-            JournalBook book,
-            Supplier<HomeEngine> homes) {
+            JournalStore book,
+            Supplier<ActiveSiteEngine> homes) {
         this.site =
                 new SiteContext(
                         decider,
                         context,
                         book,
-                        new NodeLooks(context.spec(), decider.dialer(), decider.evidence()::wake),
-                        new Chores());
+                        new NodePoller(context.spec(), decider.dialer(), decider.evidence()::wake),
+                        new BackgroundTasks());
         ReadinessWatch readiness =
                 new ReadinessWatch(
-                        context.dialling(decider.dialer()), TellingPace.of(System::nanoTime));
+                        context.withDialer(decider.dialer()), AlertClock.of(System::nanoTime));
         this.homes = homes;
         this.home = homes.get();
         this.refusals = new Refusals(context, book);
-        this.far = new FarUpkeep(site);
+        this.far = new StandbySiteMaintenance(site);
         this.restarts = new OwnRestarts(site);
-        this.giving = new Giving(site, restarts);
-        this.following = new Following(site, restarts, readiness);
-        this.taking = new Taking(site, readiness, following::found);
-        this.orders = new TakeOrders(site, taking);
-        this.news = new SiteNews(site);
+        this.giving = new ActiveSiteHandover(site, restarts);
+        this.following = new StandbySiteDuties(site, restarts, readiness);
+        this.taking = new StandbySiteTakeover(site, readiness, following::findings);
+        this.orders = new SiteActivationHandler(site, taking);
+        this.news = new SiteAlerts(site);
     }
 
     /**
      * Resolves any remaining alerts about sites, for a cluster whose file no longer declares a
      * second site.
      */
-    public static void absent(RecoveryContext context, JournalBook book) {
+    public static void clearSiteAlerts(RecoveryContext context, JournalStore book) {
         if (book.site().report().isPresent()) {
-            SiteNews.forget(context);
+            SiteAlerts.clearSiteAlerts(context);
         }
     }
 
@@ -106,30 +106,30 @@ public final class SiteEngine implements Engine {
     }
 
     @Override
-    public void tell(Topology topology) {
-        home.tell(topology);
+    public void publishTopology(Topology topology) {
+        home.publishTopology(topology);
     }
 
     @Override
-    public List<Login> kept() {
-        return home.kept();
+    public List<Login> warmLogins() {
+        return home.warmLogins();
     }
 
     @Override
-    public boolean calm() {
-        return last == SiteReport.Role.SERVES ? home.calm() : last == SiteReport.Role.FOLLOWS;
+    public boolean wasHealthy() {
+        return last == SiteReport.Role.SERVES ? home.wasHealthy() : last == SiteReport.Role.FOLLOWS;
     }
 
     @Override
     public void adopt() {
-        SiteRole standing = site.standing(site.looks().now());
+        SiteRole standing = site.roleInputs(site.looks().currentState());
         Sites sites = site.sites();
         if (standing.role() == SiteReport.Role.REPLACED) {
-            following.replaced(standing);
-        } else if (sites.owns(Epoch.FIRST) || !standing.ours().equals(Epoch.NONE)) {
+            following.fenceAndBecomeStandbySite(standing);
+        } else if (sites.owns(Epoch.FIRST) || !standing.ownEpoch().equals(Epoch.NONE)) {
             home.adopt();
         } else if (standing.sight().unasked().isEmpty()) {
-            refusals.tell(
+            refusals.report(
                     Epoch.FIRST,
                     Veto.NOT_ADOPTABLE,
                     "no node shows that site %s is active; sites.first must name the site with the primary, and the cluster file must be applied there first"
@@ -143,33 +143,33 @@ public final class SiteEngine implements Engine {
      * site switchover proceeds without delay.
      */
     @Override
-    public void round(Topology topology, @Nullable Journal open) {
-        SiteRole before = site.standing(site.looks().now());
+    public void runRound(Topology topology, @Nullable Journal open) {
+        SiteRole before = site.roleInputs(site.looks().currentState());
         step(before, topology);
-        SiteRole after = site.standing(site.looks().now());
+        SiteRole after = site.roleInputs(site.looks().currentState());
         while (before.role() != after.role()) {
             before = after;
             step(before, topology());
-            after = site.standing(site.looks().now());
+            after = site.roleInputs(site.looks().currentState());
         }
         SiteReport.Role role = after.role();
-        if (role != SiteReport.Role.WAITS || unsure(role)) {
-            orders.serve(role, topology(), after.sight());
-            news.tell(role, topology(), after.sight());
+        if (role != SiteReport.Role.WAITS || isStuckInTransition(role)) {
+            orders.advance(role, topology(), after.sight());
+            news.updateReportAndAlerts(role, topology(), after.sight());
         }
     }
 
     /**
      * Returns whether this site has been in a normally transient role for long enough to report it.
      */
-    private boolean unsure(SiteReport.Role role) {
-        return since.known(this, role).compareTo(UNSURE) > 0;
+    private boolean isStuckInTransition(SiteReport.Role role) {
+        return since.timeInState(this, role).compareTo(UNSURE) > 0;
     }
 
     private void step(SiteRole standing, Topology topology) {
         SiteReport.Role role = standing.role();
         enter(role);
-        SiteSight sight = standing.sight();
+        SiteSnapshot sight = standing.sight();
         switch (role) {
             case SERVES -> serves(topology, standing.open(), sight);
             case GIVES -> gives(Objects.requireNonNull(standing.open()));
@@ -177,7 +177,8 @@ public final class SiteEngine implements Engine {
             case FOLLOWS -> follows(topology, sight);
             case WAITS -> waits(topology);
         }
-        if (role != SiteReport.Role.SERVES && (role != SiteReport.Role.WAITS || unsure(role))) {
+        if (role != SiteReport.Role.SERVES
+                && (role != SiteReport.Role.WAITS || isStuckInTransition(role))) {
             home.refuse(
                     topology,
                     "site %s is not the active site; see pgbaton site status"
@@ -186,7 +187,7 @@ public final class SiteEngine implements Engine {
     }
 
     private void enter(SiteReport.Role role) {
-        since.lasts(this, role);
+        since.track(this, role);
         if (role == last) {
             return;
         }
@@ -195,17 +196,17 @@ public final class SiteEngine implements Engine {
         if (role == SiteReport.Role.FOLLOWS) {
             home.close();
             home = homes.get();
-            following.begins();
-            news.follows();
+            following.resetMonitoring();
+            news.clearActiveSiteAlerts();
         }
         last = role;
     }
 
-    private void serves(Topology topology, @Nullable Journal open, SiteSight sight) {
-        if (!sight.home().isEmpty()) {
-            site.book().site().record(sight::witnessing);
+    private void serves(Topology topology, @Nullable Journal open, SiteSnapshot sight) {
+        if (!sight.localNodes().isEmpty()) {
+            site.book().site().record(sight::withStartTimes);
         }
-        home.round(topology, open);
+        home.runRound(topology, open);
         Topology sealed = topology();
         boolean behind =
                 site.book()
@@ -213,23 +214,23 @@ public final class SiteEngine implements Engine {
                         .refusal()
                         .filter(refusal -> refusal.veto().equals(Refusal.ETCD_BEHIND))
                         .isPresent();
-        if (site.book().open().isEmpty() && !behind && !spec().isFar(sealed.primary())) {
-            far.round(sealed, sight);
+        if (site.book().openJournal().isEmpty() && !behind && !spec().isRemote(sealed.primary())) {
+            far.runRound(sealed, sight);
             returned(sealed, sight);
-            giving.round(sealed, sight);
+            giving.runRound(sealed, sight);
         }
     }
 
-    private void returned(Topology topology, SiteSight sight) {
-        Set<String> nodes = sight.onTheLine(topology);
-        nodes.forEach(restarts::returned);
-        site.book().site().record(record -> record.returned(nodes));
+    private void returned(Topology topology, SiteSnapshot sight) {
+        Set<String> nodes = sight.nodesSharingHistory(topology);
+        nodes.forEach(restarts::markRejoined);
+        site.book().site().record(record -> record.withRejoined(nodes));
     }
 
     private void gives(Journal open) {
-        Map<String, String> against = giving.gives(open);
+        Map<String, String> against = giving.continueHandover(open);
         if (!against.isEmpty()) {
-            refusals.tell(
+            refusals.report(
                     open.epoch(),
                     Veto.SITE_WAITS,
                     "this site handed over to site %s, but cannot determine whether that site took over; restore the link or that site's nodes, or make sure that it is not active and run here: pgbaton site take --force --reason TEXT"
@@ -239,29 +240,31 @@ public final class SiteEngine implements Engine {
     }
 
     private void replaced(SiteRole standing, Topology topology) {
-        if (unsure(SiteReport.Role.REPLACED)) {
-            refusals.tell(
+        if (isStuckInTransition(SiteReport.Role.REPLACED)) {
+            refusals.report(
                     topology.epoch(),
                     Veto.SITE_WAITS,
                     "site %s has begun to take over, but no primary is visible there; see pgbaton status at that site, or make sure that it is not active and run here: pgbaton site take --force --reason TEXT"
                             .formatted(site.sites().other()),
                     Map.of());
         }
-        following.replaced(standing);
+        following.fenceAndBecomeStandbySite(standing);
     }
 
-    private void follows(Topology topology, SiteSight sight) {
-        if (taking.takes(topology, sight)) {
+    private void follows(Topology topology, SiteSnapshot sight) {
+        if (taking.tryTakeBaton(topology, sight)) {
             return;
         }
-        site.book().open().ifPresent(open -> taking.awaits(open, topology, sight));
-        following.round(topology, sight);
+        site.book()
+                .openJournal()
+                .ifPresent(open -> taking.abortIfRefusedOrLate(open, topology, sight));
+        following.runRound(topology, sight);
         returned(topology(), sight);
     }
 
     private void waits(Topology topology) {
-        if (unsure(SiteReport.Role.WAITS)) {
-            refusals.tell(
+        if (isStuckInTransition(SiteReport.Role.WAITS)) {
+            refusals.report(
                     topology.epoch(),
                     Veto.SITE_WAITS,
                     "site %s had a complete outage, and cannot determine whether site %s is active; restore the link, or make sure that the other site is not active and run here: pgbaton site take --force --reason TEXT"

@@ -34,7 +34,7 @@ final class SiteSlots {
      *
      * @param needed the LSN from which WAL must be retained, or zero to leave the slot where it is
      */
-    static void keep(Session node, Lsn needed) throws NodeException {
+    static void retainWal(Session node, Lsn needed) throws NodeException {
         node.query(
                 """
                 select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = %1$s and wal_status = 'lost';
@@ -42,14 +42,14 @@ final class SiteSlots {
                 select pg_replication_slot_advance(slot_name, '%2$s') from pg_replication_slots where slot_name = %1$s and restart_lsn < '%2$s'
                 """
                         .formatted(OTHER_SITE, needed),
-                NodeLooks.PATIENCE);
+                NodePoller.PATIENCE);
     }
 
     /**
      * Creates this epoch's slots for the remote nodes on the primary, and drops the inactive slots
      * of earlier epochs.
      */
-    static void offer(Session primary, Epoch epoch, List<ClusterSpec.Node> far)
+    static void recreateRemoteSlots(Session primary, Epoch epoch, List<ClusterSpec.Node> far)
             throws NodeException {
         dropUpTo(primary, new Epoch(epoch.number() - 1));
         primary.query(
@@ -58,19 +58,19 @@ final class SiteSlots {
                                 far.stream()
                                         .map(node -> Sql.literal(SlotNames.of(epoch, node.name())))
                                         .collect(Collectors.joining(", "))),
-                NodeLooks.PATIENCE);
+                NodePoller.PATIENCE);
     }
 
     /**
      * Drops the slots that remain on a node from the time when its site was active. They would
      * otherwise retain WAL forever.
      */
-    static void release(Session standby, Epoch followed) throws NodeException {
+    static void dropOldSlots(Session standby, Epoch followed) throws NodeException {
         dropUpTo(standby, followed);
         standby.query(
                 "select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = "
                         + OTHER_SITE,
-                NodeLooks.PATIENCE);
+                NodePoller.PATIENCE);
     }
 
     /**
@@ -78,13 +78,13 @@ final class SiteSlots {
      * waits for a segment that is older than any the primary has. The standby's slot does not
      * reveal this if the primary created it after removing that segment.
      */
-    static boolean cameTooLate(Session standby, Session primary) throws NodeException {
-        String wanted = standby.query(WAITS_AT, NodeLooks.PATIENCE).single();
+    static boolean needsRemovedWal(Session standby, Session primary) throws NodeException {
+        String wanted = standby.query(WAITS_AT, NodePoller.PATIENCE).single();
         return wanted != null
                 && primary.query(
                                 "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
                                         .formatted(Sql.literal(wanted)),
-                                NodeLooks.PATIENCE)
+                                NodePoller.PATIENCE)
                         .isTrue();
     }
 
@@ -92,6 +92,6 @@ final class SiteSlots {
         node.query(
                 "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active and substring(slot_name from '^pgbaton_([0-9]{1,15})_')::bigint <= "
                         + epoch,
-                NodeLooks.PATIENCE);
+                NodePoller.PATIENCE);
     }
 }

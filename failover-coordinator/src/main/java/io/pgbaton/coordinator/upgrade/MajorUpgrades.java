@@ -4,23 +4,23 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.domain.UpgradedNode;
-import io.pgbaton.cluster.domain.UpgradedNode.Step;
+import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.UpgradeProgress.Step;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.spec.OtherFile;
+import io.pgbaton.cluster.spec.InactiveSideFile;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Since;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
-import io.pgbaton.coordinator.recovery.GivenUp;
 import io.pgbaton.coordinator.recovery.NodeRestart;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import io.pgbaton.operations.upgrade.RowProof;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
+import io.pgbaton.operations.upgrade.RowComparison;
 import io.pgbaton.operations.upgrade.SideDatabases;
 import io.pgbaton.operations.upgrade.SideReplication;
 import java.time.Duration;
@@ -72,11 +72,11 @@ public final class MajorUpgrades {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalBook book;
+    private final JournalStore book;
     private final PoolPauses pauses;
-    private final Since since;
-    private final OtherSideWatch watch;
-    private final SideNodes nodes;
+    private final Timers since;
+    private final InactiveSideWatch watch;
+    private final InactiveSideNodes nodes;
     private @Nullable Work work;
 
     /**
@@ -112,7 +112,7 @@ public final class MajorUpgrades {
     /** A comparison of the rows on both sides. */
     @FunctionalInterface
     private interface Comparing {
-        void with(RowProof proof) throws NodeException;
+        void with(RowComparison proof) throws NodeException;
     }
 
     /**
@@ -121,19 +121,19 @@ public final class MajorUpgrades {
     public MajorUpgrades(
             DeciderContext decider,
             RecoveryContext context,
-            JournalBook book,
+            JournalStore book,
             PoolPauses pauses,
             LongSupplier nanos) {
         this.decider = decider;
         this.context = context;
         this.book = book;
         this.pauses = pauses;
-        this.since = new Since(nanos);
-        this.watch = new OtherSideWatch(decider, context, since);
+        this.since = new Timers(nanos);
+        this.watch = new InactiveSideWatch(decider, context, since);
         this.nodes =
-                new SideNodes(
+                new InactiveSideNodes(
                         since,
-                        side -> NodeRestart.by(side.restart()),
+                        side -> NodeRestart.usingCommand(side.restart()),
                         task -> Thread.ofVirtual().name("upgrade-restart").start(task));
     }
 
@@ -142,31 +142,31 @@ public final class MajorUpgrades {
      *
      * @return the outcome of a switchover or switchback between the sides, if one ran
      */
-    public Optional<Outcome> serve(Topology topology) {
+    public Optional<Outcome> advance(Topology topology) {
         MajorUpgrade order = book.requests().majorUpgrade().orElse(null);
-        if (order == null || order.over() || !since.due(this, AGAIN)) {
+        if (order == null || order.hasEnded() || !since.claimIfDue(this, AGAIN)) {
             return Optional.empty();
         }
         book.load();
         order = book.requests().majorUpgrade().orElse(order);
         if (order.state() == State.REMOVING) {
-            watch.over();
-            remove(order, topology);
+            watch.clearAlert();
+            removeInactiveSide(order, topology);
             return Optional.empty();
         }
         if (order.state() != State.LOST && !order.publisher().equals(topology.primary())) {
-            lost(order, topology);
+            recordInactiveSideLost(order, topology);
             return Optional.empty();
         }
-        ClusterSpec other = ClusterSpecReader.stored(order.file());
+        ClusterSpec other = ClusterSpecReader.readStored(order.file());
         MajorUpgrade seen = order;
         asked = order.state() == State.ASKED;
         compared &= asked;
         switch (order.state()) {
             case BUILDING -> build(order, other);
             case EXCHANGED -> {
-                watch.build(order, List.of());
-                work(order, "turn", () -> turned(seen, other));
+                watch.alertIfBuildStuck(order, List.of());
+                startTask(order, "turn", () -> reverseReplication(seen, other));
             }
             case ASKED -> {
                 // Wait for the background task: it could put the inactive side back into
@@ -175,12 +175,12 @@ public final class MajorUpgrades {
                     return Optional.empty();
                 }
                 if (!compared) {
-                    work(order, "compare", () -> compared(seen, other));
+                    startTask(order, "compare", () -> compareRows(seen, other));
                     return Optional.empty();
                 }
-                return exchange(renewed(order));
+                return exchange(syncClusterFile(order));
             }
-            case FOLLOWING -> work(order, "watch", () -> watched(seen, other));
+            case FOLLOWING -> startTask(order, "watch", () -> checkReplication(seen, other));
             case LOST, REMOVING, OVER -> {}
         }
         return Optional.empty();
@@ -194,27 +194,27 @@ public final class MajorUpgrades {
      * Records that the inactive side has become unusable, because the slots that it read were on
      * the previous primary.
      */
-    private void lost(MajorUpgrade order, Topology topology) {
-        watch.over();
+    private void recordInactiveSideLost(MajorUpgrade order, Topology topology) {
+        watch.clearAlert();
         answer(
-                order.left(
+                order.withInactiveSideLost(
                         "%s replaced %s as the primary, but the inactive side can replicate only from the old primary"
                                 .formatted(topology.primary(), order.publisher())));
     }
 
     private void build(MajorUpgrade order, ClusterSpec other) {
-        Map<String, UpgradedNode> told = book.requests().upgraded(order);
-        watch.build(order, told.values());
-        String waits = nodes.waitsFor(order, other, told, Step.READY);
-        UpgradedNode first = told.get(order.first());
+        Map<String, UpgradeProgress> told = book.requests().upgradeProgress(order);
+        watch.alertIfBuildStuck(order, told.values());
+        String waits = nodes.restartAndDescribePending(order, other, told, Step.READY);
+        UpgradeProgress first = told.get(order.first());
         String copy = first == null ? null : first.copy();
         if (first != null
                 && copy != null
                 && first.step() == Step.COPIED
                 && !copy.equals(order.copy())) {
-            work(order, "slots " + copy, () -> published(order, copy));
+            startTask(order, "slots " + copy, () -> published(order, copy));
         } else if (waits.isEmpty()) {
-            work(order, "subscribe", () -> subscribed(order, other));
+            startTask(order, "subscribe", () -> subscribed(order, other));
         } else {
             say(order, waits);
         }
@@ -230,7 +230,7 @@ public final class MajorUpgrades {
             // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
             // record.
             serving.marks().write(context.clock().millis());
-            return order.copied(copy, since);
+            return order.withCopySlots(copy, since);
         }
     }
 
@@ -254,7 +254,7 @@ public final class MajorUpgrades {
                             order.publisher(),
                             Objects.requireNonNull(order.end()));
             side.writeGuard().makeInactive(SideReplication.BACK);
-            return order.in(State.FOLLOWING, null);
+            return order.withState(State.FOLLOWING, null);
         }
     }
 
@@ -262,7 +262,8 @@ public final class MajorUpgrades {
      * Reverses the replication after a switch: the previously active side subscribes to the now
      * active one, and the replication in the old direction is removed.
      */
-    private MajorUpgrade turned(MajorUpgrade order, ClusterSpec other) throws NodeException {
+    private MajorUpgrade reverseReplication(MajorUpgrade order, ClusterSpec other)
+            throws NodeException {
         String there = order.moved() ? SideReplication.FORTH : SideReplication.BACK;
         String back = order.moved() ? SideReplication.BACK : SideReplication.FORTH;
         try (SideDatabases serving = open(context.spec(), order.publisher());
@@ -277,7 +278,7 @@ public final class MajorUpgrades {
                             Objects.requireNonNull(order.end()));
             side.writeGuard().makeInactive(there);
             serving.comparison().discardRowResults();
-            return order.in(State.FOLLOWING, order.answer());
+            return order.withState(State.FOLLOWING, order.answer());
         }
     }
 
@@ -285,26 +286,27 @@ public final class MajorUpgrades {
      * Checks that the inactive side is replicating. Also periodically ensures that only replication
      * writes to that side, and compares the rows of both sides.
      */
-    private MajorUpgrade watched(MajorUpgrade order, ClusterSpec other) throws NodeException {
-        MajorUpgrade next = watch.look(order);
-        if (watch.complained()) {
-            if (since.due("anew", GUARD)) {
+    private MajorUpgrade checkReplication(MajorUpgrade order, ClusterSpec other)
+            throws NodeException {
+        MajorUpgrade next = watch.check(order);
+        if (watch.hadApplyError()) {
+            if (since.claimIfDue("anew", GUARD)) {
                 try (SideDatabases serving = open(context.spec(), order.publisher())) {
                     serving.comparison().discardRowResults();
                 }
             }
-        } else if (next.state() == State.FOLLOWING && since.due("guard", GUARD)) {
+        } else if (next.state() == State.FOLLOWING && since.claimIfDue("guard", GUARD)) {
             // Limit the comparison: on a large cluster it takes hours, and replication must be
             // checked throughout.
             Deadline deadline = Deadline.after(GUARD);
-            boolean again = since.due("all again", ALL_AGAIN);
+            boolean again = since.claimIfDue("all again", ALL_AGAIN);
             compare(order, other, proof -> proof.run(again, () -> !asked && !deadline.passed()));
         }
         return next;
     }
 
     /** Compares the rows one last time before a switchover or switchback. */
-    private MajorUpgrade compared(MajorUpgrade order, ClusterSpec other) {
+    private MajorUpgrade compareRows(MajorUpgrade order, ClusterSpec other) {
         Deadline deadline = Deadline.after(COMPARING);
         compare(
                 order,
@@ -312,7 +314,7 @@ public final class MajorUpgrades {
                 proof -> {
                     proof.run(true, () -> !deadline.passed());
                     Deadline spare = Deadline.after(ONCE_MORE);
-                    proof.onceMore(() -> !spare.passed() && !deadline.passed());
+                    proof.recheckEqualPieces(() -> !spare.passed() && !deadline.passed());
                 });
         compared = true;
         return order;
@@ -322,7 +324,7 @@ public final class MajorUpgrades {
         try (SideDatabases serving = open(context.spec(), order.publisher());
                 SideDatabases side = open(other, order.first())) {
             side.writeGuard().makeInactive(SideReplication.switchbackPublication(order));
-            comparing.with(new RowProof(serving, side));
+            comparing.with(new RowComparison(serving, side));
         } catch (NodeException e) {
             // Logging is enough: broken replication is detected from the slots, and rows that
             // were not compared are reported as unverified.
@@ -336,28 +338,33 @@ public final class MajorUpgrades {
      * Applies the changes made to the active cluster file since the inactive side's file was
      * created to that file as well.
      */
-    private MajorUpgrade renewed(MajorUpgrade order) {
+    private MajorUpgrade syncClusterFile(MajorUpgrade order) {
         return DeclaredFile.of(decider.store(), decider.cluster())
-                .inForce()
-                .map(stored -> order.with(OtherFile.renewed(order.file(), stored.yaml())))
+                .current()
+                .map(
+                        stored ->
+                                order.with(
+                                        InactiveSideFile.withSharedSections(
+                                                order.file(), stored.yaml())))
                 .orElse(order);
     }
 
     private Optional<Outcome> exchange(MajorUpgrade order) {
-        ClusterSpec other = ClusterSpecReader.stored(order.file());
+        ClusterSpec other = ClusterSpecReader.readStored(order.file());
         try {
             Outcome outcome =
-                    new SideChange(context, other, book, pauses, decider.store()).carryOut(order);
+                    new VersionSwitchover(context, other, book, pauses, decider.store())
+                            .execute(order);
             if (order().state() == State.ASKED) {
                 answer(
-                        order().in(
+                        order().withState(
                                         State.FOLLOWING,
                                         "the switch between the versions failed: " + why(outcome)));
             }
             return Optional.of(outcome);
-        } catch (GivenUp e) {
+        } catch (SwitchoverAborted e) {
             answer(
-                    order.in(
+                    order.withState(
                             State.FOLLOWING,
                             "the switch between the versions failed: " + e.getMessage()));
             return Optional.empty();
@@ -366,7 +373,7 @@ public final class MajorUpgrades {
 
     private static String why(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.GivenUp(String why) -> why;
+            case Outcome.RolledBack(String why) -> why;
             case Outcome.Open open -> open.reason() + "; see: pgbaton status";
             case Outcome.Refused refused -> String.join("; ", refused.nodes().values());
             case Outcome.Sealed(Topology topology) -> topology.primary() + " is the primary";
@@ -377,25 +384,26 @@ public final class MajorUpgrades {
      * Removes the inactive side. The replication slots are dropped first, because they can fill the
      * active side's disk.
      */
-    private void remove(MajorUpgrade order, Topology topology) {
+    private void removeInactiveSide(MajorUpgrade order, Topology topology) {
         if (!order.id().equals(tidied)) {
-            work(order, "tidy", () -> tidied(order, topology));
+            startTask(order, "tidy", () -> dropUpgradeObjects(order, topology));
             return;
         }
-        ClusterSpec other = ClusterSpecReader.stored(order.file());
-        Map<String, UpgradedNode> told = book.requests().upgraded(order);
-        if (nodes.waitsFor(order, other, told, Step.REMOVED).isEmpty()) {
+        ClusterSpec other = ClusterSpecReader.readStored(order.file());
+        Map<String, UpgradeProgress> told = book.requests().upgradeProgress(order);
+        if (nodes.restartAndDescribePending(order, other, told, Step.REMOVED).isEmpty()) {
             String last =
                     Stream.of(
                                     Objects.requireNonNullElse(order.answer(), ""),
-                                    nodes.keep(order, other, told))
+                                    nodes.describeUndeletedData(order, other, told))
                             .filter(word -> !word.isEmpty())
                             .collect(Collectors.joining("; "));
-            answer(order.in(State.OVER, last.isEmpty() ? null : last));
+            answer(order.withState(State.OVER, last.isEmpty() ? null : last));
         }
     }
 
-    private MajorUpgrade tidied(MajorUpgrade order, Topology topology) throws NodeException {
+    private MajorUpgrade dropUpgradeObjects(MajorUpgrade order, Topology topology)
+            throws NodeException {
         try (SideDatabases serving = open(context.spec(), topology.primary())) {
             serving.replication().dropUpgradeObjects();
         }
@@ -415,7 +423,7 @@ public final class MajorUpgrades {
      * Starts a task outside the decider's thread, unless it is already running. A later call stores
      * the finished task's result in etcd.
      */
-    private void work(MajorUpgrade order, String name, Task task) {
+    private void startTask(MajorUpgrade order, String name, Task task) {
         Work known = work;
         if (known == null || !known.name().equals(name)) {
             if (!since.isDue(name)) {
@@ -463,15 +471,15 @@ public final class MajorUpgrades {
 
     private void say(MajorUpgrade order, String told) {
         if (!told.equals(order.answer())) {
-            answer(order.in(order.state(), told));
+            answer(order.withState(order.state(), told));
         }
     }
 
     private void answer(MajorUpgrade order) {
         LOG.infof("major upgrade state=%s %s", order.state(), order.message());
         MajorUpgrade before = order();
-        book.requests().answer(order);
-        UpgradeNews.of(decider.cluster(), before, order, context.clock().instant())
+        book.requests().storeResult(order);
+        UpgradeEvents.of(decider.cluster(), before, order, context.clock().instant())
                 .ifPresent(context.events()::publish);
     }
 }

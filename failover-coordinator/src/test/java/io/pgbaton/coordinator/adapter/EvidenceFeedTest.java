@@ -3,7 +3,7 @@ package io.pgbaton.coordinator.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pgbaton.coordinator.domain.Sighting;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
@@ -22,7 +22,7 @@ class EvidenceFeedTest {
     @Test
     void shouldPollAVantageThatHasNeverReported() {
         // When
-        boolean wanted = feed.wantsAnswer("a");
+        boolean wanted = feed.needsPoll("a");
 
         // Then
         assertThat(wanted).isTrue();
@@ -39,9 +39,9 @@ class EvidenceFeedTest {
         answers("b");
 
         // Then
-        assertThat(feed.wantsAnswer("a")).isTrue();
-        assertThat(feed.wantsAnswer("b")).isFalse();
-        assertThat(feed.isUnheard("a")).as("not for so short a time").isFalse();
+        assertThat(feed.needsPoll("a")).isTrue();
+        assertThat(feed.needsPoll("b")).isFalse();
+        assertThat(feed.isUnresponsive("a")).as("not for so short a time").isFalse();
     }
 
     @Test
@@ -54,8 +54,8 @@ class EvidenceFeedTest {
         answers("b");
 
         // Then
-        assertThat(feed.isUnheard("a")).isTrue();
-        assertThat(feed.isUnheard("b")).isFalse();
+        assertThat(feed.isUnresponsive("a")).isTrue();
+        assertThat(feed.isUnresponsive("b")).isFalse();
     }
 
     /**
@@ -70,8 +70,8 @@ class EvidenceFeedTest {
         }
 
         // Then
-        assertThat(feed.now().of("pg1").values()).allMatch(Sighting::fresh);
-        assertThat(feed.isUnheard("a")).isTrue();
+        assertThat(feed.snapshot().of("pg1").values()).allMatch(AgedObservation::fresh);
+        assertThat(feed.isUnresponsive("a")).isTrue();
     }
 
     @Test
@@ -87,7 +87,7 @@ class EvidenceFeedTest {
         feed.add(seen("b"));
 
         // Then
-        assertThat(feed.now().of("pg1").values())
+        assertThat(feed.snapshot().of("pg1").values())
                 .extracting(sighting -> sighting.seen().vantage(), sighting -> sighting.seen().at())
                 .containsExactlyInAnyOrder(
                         tuple("a", WALL.plusMillis(millis)),
@@ -103,8 +103,8 @@ class EvidenceFeedTest {
         millis += 250;
 
         // Then
-        assertThat(feed.now().of("pg1").values())
-                .extracting(Sighting::age)
+        assertThat(feed.snapshot().of("pg1").values())
+                .extracting(AgedObservation::age)
                 .containsExactly(Duration.ofMillis(250));
     }
 
@@ -112,23 +112,24 @@ class EvidenceFeedTest {
     @Test
     void shouldAcceptAResponseWithoutAClockOnlyOnceTheClockWasRead() {
         // Given
-        feed.answered("a", null, 0, List.of(seen("a")));
-        assertThat(feed.now().of("pg1")).isEmpty();
+        feed.addPollResponse("a", null, 0, List.of(seen("a")));
+        assertThat(feed.snapshot().of("pg1")).isEmpty();
         answers("a");
 
         // When
         millis += 100;
-        feed.answered("a", null, 0, List.of(seen("a")));
+        feed.addPollResponse("a", null, 0, List.of(seen("a")));
         millis += 10;
 
         // Then
-        assertThat(feed.now().of("pg1").values())
-                .extracting(Sighting::age)
+        assertThat(feed.snapshot().of("pg1").values())
+                .extracting(AgedObservation::age)
                 .containsExactly(Duration.ofMillis(10));
     }
 
     private void answers(String vantage) {
-        feed.answered(vantage, WALL.plusMillis(millis), millis * 1_000_000, List.of(seen(vantage)));
+        feed.addPollResponse(
+                vantage, WALL.plusMillis(millis), millis * 1_000_000, List.of(seen(vantage)));
     }
 
     private NodeObserved seen(String vantage) {

@@ -36,7 +36,7 @@ class FleetFeedTest {
         store.put(Key.fleet(), ONE);
 
         // Then
-        assertThat(feed.now()).get().extracting(Versioned::value).isEqualTo(ONE);
+        assertThat(feed.currentLedger()).get().extracting(Versioned::value).isEqualTo(ONE);
     }
 
     /**
@@ -54,15 +54,15 @@ class FleetFeedTest {
         store.away(true);
 
         // Then
-        assertThat(feed.now()).get().extracting(Versioned::value).isEqualTo(ONE);
-        feed.lost();
-        assertThatExceptionOfType(StoreUnavailable.class).isThrownBy(feed::now);
+        assertThat(feed.currentLedger()).get().extracting(Versioned::value).isEqualTo(ONE);
+        feed.reloadAfterDataLoss();
+        assertThatExceptionOfType(StoreUnavailable.class).isThrownBy(feed::currentLedger);
     }
 
     private boolean answersAlone() {
         store.away(true);
         try {
-            return feed.now().isEmpty();
+            return feed.currentLedger().isEmpty();
         } catch (StoreUnavailable e) {
             return false;
         } finally {

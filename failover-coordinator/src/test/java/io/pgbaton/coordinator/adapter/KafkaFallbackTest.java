@@ -55,7 +55,7 @@ class KafkaFallbackTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            fallback.look();
+            fallback.startOrStopConsumer();
         }
     }
 }

@@ -11,8 +11,8 @@ class KafkaSinkTest {
 
     @Test
     void shouldNameARefusedTopicAndTheReason() {
-        assertThat(KafkaSink.troubleOf(new Topics.State.Checked(Map.of()))).isEmpty();
-        assertThat(KafkaSink.troubleOf(new Topics.State.Checked(Map.of(Topic.POOLS, "policy"))))
+        assertThat(KafkaSink.alertText(new Topics.State.Checked(Map.of()))).isEmpty();
+        assertThat(KafkaSink.alertText(new Topics.State.Checked(Map.of(Topic.POOLS, "policy"))))
                 .hasValueSatisfying(
                         text ->
                                 assertThat(text)
@@ -22,7 +22,7 @@ class KafkaSinkTest {
 
     @Test
     void shouldKeepTheClientsOwnErrorOutOfTheAlert() {
-        assertThat(KafkaSink.troubleOf(new Topics.State.Unreachable("no value for key 'secret'")))
+        assertThat(KafkaSink.alertText(new Topics.State.Unreachable("no value for key 'secret'")))
                 .hasValueSatisfying(text -> assertThat(text).doesNotContain("secret"));
     }
 }

@@ -29,7 +29,8 @@ public final class SeenCluster {
     private void sees(
             String node, ProbeOutcome how, @Nullable Long missing, @Nullable NodeState state) {
         for (String vantage : List.of("a", "b", "c")) {
-            feed.answered(vantage, NOW, 0, List.of(seen(vantage, node, how, missing, state)));
+            feed.addPollResponse(
+                    vantage, NOW, 0, List.of(seen(vantage, node, how, missing, state)));
         }
     }
 

@@ -128,7 +128,7 @@ class WarmDialerTest {
         mayConnect.countDown();
 
         // Then
-        await().until(() -> dialer.keeps(PG2, CONTROL));
+        await().until(() -> dialer.hasIdleConnection(PG2, CONTROL));
         assertThat(dialled).hasSize(1);
     }
 
@@ -169,7 +169,7 @@ class WarmDialerTest {
     private Connection keep() {
         mayConnect.countDown();
         dialer.warm(PG2, CONTROL);
-        await().until(() -> dialer.keeps(PG2, CONTROL));
+        await().until(() -> dialer.hasIdleConnection(PG2, CONTROL));
         return dialled.getFirst();
     }
 

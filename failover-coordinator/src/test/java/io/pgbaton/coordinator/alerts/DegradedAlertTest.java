@@ -3,8 +3,8 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
@@ -21,8 +21,8 @@ class DegradedAlertTest {
     @Test
     void shouldAlertOnceWhileFewerAcknowledgementsAreRequiredThanConfigured() {
         // When
-        alert.look(rule(1));
-        alert.look(rule(1));
+        alert.check(rule(1));
+        alert.check(rule(1));
 
         // Then
         told(1);
@@ -40,11 +40,11 @@ class DegradedAlertTest {
     @Test
     void shouldBeCriticalIfCommitsWaitForNoStandby() {
         // Given
-        alert.look(rule(1));
+        alert.check(rule(1));
         told(1);
 
         // When
-        alert.look(rule(0));
+        alert.check(rule(0));
 
         // Then
         told(2);
@@ -60,12 +60,12 @@ class DegradedAlertTest {
     @Test
     void shouldResolveOnceTheRuleIsNoLongerDegraded() {
         // Given
-        alert.look(rule(0));
+        alert.check(rule(0));
         told(1);
 
         // When
-        alert.look(rule(2));
-        alert.look(rule(2));
+        alert.check(rule(2));
+        alert.check(rule(2));
 
         // Then
         told(2);
@@ -75,11 +75,11 @@ class DegradedAlertTest {
     @Test
     void shouldResolveAnAlertThatAPredecessorRaised() {
         // Given
-        alert.look(rule(1));
+        alert.check(rule(1));
         told(1);
 
         // When
-        new DegradedAlert(fixture.alerting()).look(rule(2));
+        new DegradedAlert(fixture.alerting()).check(rule(2));
 
         // Then
         told(2);
@@ -89,7 +89,7 @@ class DegradedAlertTest {
     @Test
     void shouldNotAlertIfTheRuleIsNotDegraded() {
         // When
-        alert.look(rule(2));
+        alert.check(rule(2));
 
         // Then
         assertThat(fixture.told).isEmpty();
@@ -99,7 +99,7 @@ class DegradedAlertTest {
         await().untilAsserted(() -> assertThat(fixture.told).hasSize(events));
     }
 
-    private static DurabilityRule rule(int n) {
-        return new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
+    private static QuorumRule rule(int n) {
+        return new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
     }
 }

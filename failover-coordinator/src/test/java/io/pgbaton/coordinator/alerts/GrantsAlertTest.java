@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class GrantsAlertTest {
 
-    private final DeciderFixture fixture = new DeciderFixture("").whole();
+    private final DeciderFixture fixture = new DeciderFixture("").healthy();
     private final GrantsAlert alert = new GrantsAlert(fixture.alerting());
 
     @Test
@@ -25,8 +25,8 @@ class GrantsAlertTest {
         fixture.answers("pg2", DeciderFixture.hidden());
 
         // When
-        alert.look(fixture.evidence());
-        alert.look(fixture.evidence());
+        alert.check(fixture.evidence());
+        alert.check(fixture.evidence());
 
         // Then
         await().until(() -> !fixture.told.isEmpty());
@@ -50,7 +50,7 @@ class GrantsAlertTest {
         fixture.answers("pg1", DeciderFixture.primary(List.of(hidden)));
 
         // When
-        alert.look(fixture.evidence());
+        alert.check(fixture.evidence());
 
         // Then
         await().until(() -> !fixture.told.isEmpty());
@@ -61,13 +61,13 @@ class GrantsAlertTest {
     void shouldResolveOnceEverythingIsReadableAgain() {
         // Given
         fixture.answers("pg2", DeciderFixture.hidden());
-        alert.look(fixture.evidence());
+        alert.check(fixture.evidence());
         await().until(() -> !fixture.told.isEmpty());
 
         // When
-        fixture.whole();
-        alert.look(fixture.evidence());
-        alert.look(fixture.evidence());
+        fixture.healthy();
+        alert.check(fixture.evidence());
+        alert.check(fixture.evidence());
 
         // Then
         await().until(() -> fixture.told.size() > 1);
@@ -79,7 +79,7 @@ class GrantsAlertTest {
     @Test
     void shouldNotAlertIfEverythingIsReadable() {
         // When
-        alert.look(fixture.evidence());
+        alert.check(fixture.evidence());
 
         // Then
         assertThat(fixture.told).isEmpty();

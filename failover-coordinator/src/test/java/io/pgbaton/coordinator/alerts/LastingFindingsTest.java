@@ -18,7 +18,7 @@ class LastingFindingsTest {
 
     private static final Finding GONE = new Finding(Kind.STANDBY_MISSING, "pg2", false, "gone");
     private static final Finding PAUSED = new Finding(Kind.POOL_PAUSED, "rw", true, "paused");
-    private static final int PATIENCE = (int) Kind.STANDBY_MISSING.patience().toSeconds();
+    private static final int PATIENCE = (int) Kind.STANDBY_MISSING.firingDelay().toSeconds();
 
     private final DeciderFixture fixture = new DeciderFixture("");
     private Epoch epoch = new Epoch(4);
@@ -134,7 +134,7 @@ class LastingFindingsTest {
 
     private void lookFor(LastingFindings lasting, int seconds, Finding... found) {
         for (int second = 0; second <= seconds; second++) {
-            lasting.look(epoch, List.of(found));
+            lasting.update(epoch, List.of(found));
             nanos += Duration.ofSeconds(1).toNanos();
         }
     }

@@ -30,12 +30,12 @@ class ObsoleteAlertsTest {
                 .forEach(
                         node -> {
                             Alert.ofNode(before, node, "restart-needed")
-                                    .open(Severity.WARNING, "text");
+                                    .raise(Severity.WARNING, "text");
                             Alert.ofNode(before, node, "stray-primary")
-                                    .open(Severity.CRITICAL, "text");
+                                    .raise(Severity.CRITICAL, "text");
                         });
-        Alert.ofBackups(before, "backup-failed").open(Severity.CRITICAL, "text");
-        Alert.ofCluster(before, "degraded").open(Severity.WARNING, "text");
+        Alert.ofBackups(before, "backup-failed").raise(Severity.CRITICAL, "text");
+        Alert.ofCluster(before, "degraded").raise(Severity.WARNING, "text");
         await().until(() -> firing().size() == 8);
 
         // When

@@ -50,7 +50,7 @@ class SchedulerWatchTest {
         SchedulerWatch watch = watch(fixture.context);
         lookFor(watch, 4);
         elect();
-        watch.look();
+        watch.check();
 
         // When
         fixture.store.delete(BackupKeys.scheduler("orders"));
@@ -69,7 +69,7 @@ class SchedulerWatchTest {
 
         // When
         elect();
-        watch.look();
+        watch.check();
 
         // Then
         assertResolved();
@@ -85,7 +85,7 @@ class SchedulerWatchTest {
         await().until(() -> !fixture.told.isEmpty());
 
         // When
-        watch(withoutBackups(fixture.alerting())).look();
+        watch(withoutBackups(fixture.alerting())).check();
 
         // Then
         assertResolved();
@@ -98,10 +98,10 @@ class SchedulerWatchTest {
         fixture.store.away(true);
 
         // When
-        assertThatThrownBy(watch::look).isInstanceOf(StoreUnavailable.class);
+        assertThatThrownBy(watch::check).isInstanceOf(StoreUnavailable.class);
         nanos += Duration.ofMinutes(5).toNanos();
         fixture.store.away(false);
-        watch.look();
+        watch.check();
 
         // Then
         assertThat(fixture.told).isEmpty();
@@ -123,10 +123,10 @@ class SchedulerWatchTest {
 
     /** Runs the check immediately, and then once per simulated minute. */
     private void lookFor(SchedulerWatch watch, int minutes) {
-        watch.look();
+        watch.check();
         for (int minute = 0; minute < minutes; minute++) {
             nanos += Duration.ofMinutes(1).toNanos();
-            watch.look();
+            watch.check();
         }
     }
 

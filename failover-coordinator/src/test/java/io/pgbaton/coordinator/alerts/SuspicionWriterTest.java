@@ -3,12 +3,12 @@ package io.pgbaton.coordinator.alerts;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,10 +33,10 @@ class SuspicionWriterTest {
     private final SuspicionWriter writer =
             new SuspicionWriter(
                     fixture.context,
-                    new JournalBook(
+                    new JournalStore(
                             fixture.store,
                             "orders",
-                            new Fence(Key.decider("orders"), fixture.book.token()),
+                            new LeaderGuard(Key.decider("orders"), fixture.book.token()),
                             this::checkLease),
                     fixture.store.lease(Duration.ofHours(1)));
 

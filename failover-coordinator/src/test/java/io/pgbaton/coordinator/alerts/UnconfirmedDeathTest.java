@@ -24,7 +24,7 @@ class UnconfirmedDeathTest {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
 
-    private final DeciderFixture fixture = new DeciderFixture("").whole();
+    private final DeciderFixture fixture = new DeciderFixture("").healthy();
     private final Topology topology = fixture.topology("pg1");
     private final AtomicLong nanos = new AtomicLong(-5);
     private final UnconfirmedDeath unconfirmedDeath =
@@ -54,7 +54,7 @@ class UnconfirmedDeathTest {
                 .isInstanceOfSatisfying(
                         RecoveryRefused.class,
                         told -> assertThat(told.nodes()).containsOnlyKeys("pg2"));
-        assertThat(fixture.book.open()).isEmpty();
+        assertThat(fixture.book.openJournal()).isEmpty();
         assertThat(fixture.book.epochs()).hasSize(1);
     }
 
@@ -81,7 +81,7 @@ class UnconfirmedDeathTest {
 
         // When
         lasts(LASTING.minusMillis(1));
-        fixture.whole();
+        fixture.healthy();
         lasts(LASTING);
         dies();
         fixture.refuses("pg2");
@@ -116,7 +116,7 @@ class UnconfirmedDeathTest {
 
         // Then
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Dead.class);
-        assertThat(judgement.proven()).isFalse();
+        assertThat(judgement.deadButUnconfirmed()).isFalse();
     }
 
     /** Enough voters are reachable, but the monitor role lacks the grant to read their state. */
@@ -138,7 +138,7 @@ class UnconfirmedDeathTest {
         assertThat(fixture.told)
                 .hasAtLeastOneElementOfType(AlertOpened.class)
                 .hasAtLeastOneElementOfType(RecoveryRefused.class);
-        assertThat(fixture.book.open()).isEmpty();
+        assertThat(fixture.book.openJournal()).isEmpty();
     }
 
     /** Simulates that pg1 is down and its voters are cut off from it. */
@@ -160,7 +160,7 @@ class UnconfirmedDeathTest {
     }
 
     private void look() {
-        unconfirmedDeath.tell(topology, judgement(), fixture.evidence());
+        unconfirmedDeath.reportIfPersistent(topology, judgement(), fixture.evidence());
     }
 
     private Optional<Refusal> refusal() {

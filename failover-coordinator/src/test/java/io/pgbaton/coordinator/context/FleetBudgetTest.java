@@ -26,7 +26,7 @@ class FleetBudgetTest {
         // Given
         FleetLedger five = FleetLedger.EMPTY;
         for (int i = 0; i < 5; i++) {
-            five = five.with("other" + i, DeciderFixture.NOW, MINUTE);
+            five = five.withFailover("other" + i, DeciderFixture.NOW, MINUTE);
         }
         fixture.store.put(Key.fleet(), five);
 
@@ -39,7 +39,7 @@ class FleetBudgetTest {
     void shouldCountAFailoverInTheTransactionThatBeginsIt() {
         // When
         new Recovery(fixture.context, fixture.book)
-                .begin("pg1", "dead", budget(1).count("orders", DeciderFixture.NOW));
+                .begin("pg1", "dead", budget(1).countingChange("orders", DeciderFixture.NOW));
 
         // Then
         assertThat(fixture.store.get(Key.fleet()).orElseThrow().value().begun())
@@ -53,8 +53,9 @@ class FleetBudgetTest {
     @Test
     void shouldNotBeginIfAnotherFailoverWasCountedConcurrently() {
         // Given
-        Change<FleetLedger> stale = budget(1).count("orders", DeciderFixture.NOW);
-        fixture.store.put(Key.fleet(), FleetLedger.EMPTY.with("users", DeciderFixture.NOW, MINUTE));
+        Change<FleetLedger> stale = budget(1).countingChange("orders", DeciderFixture.NOW);
+        fixture.store.put(
+                Key.fleet(), FleetLedger.EMPTY.withFailover("users", DeciderFixture.NOW, MINUTE));
 
         // Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
@@ -66,7 +67,7 @@ class FleetBudgetTest {
                                         "dead",
                                         DeciderFixture.NOW,
                                         List.of(stale)));
-        assertThat(fixture.book.open()).isEmpty();
+        assertThat(fixture.book.openJournal()).isEmpty();
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.pgbaton.coordinator.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,23 +21,23 @@ class LastRoleChangeTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final LastRoleChange lastRoleChange = new LastRoleChange(nanos::get);
-    private final Evidence evidence = aged(new DeciderFixture("").whole().evidence());
+    private final Evidence evidence = aged(new DeciderFixture("").healthy().evidence());
 
     @Test
     void shouldKeepAllObservationsIfThePrimaryDidNotChange() {
         // Then
-        assertThat(lastRoleChange.since(evidence)).isEqualTo(evidence);
+        assertThat(lastRoleChange.withoutObsolete(evidence)).isEqualTo(evidence);
         assertThat(lastRoleChange.recent()).isFalse();
     }
 
     @Test
     void shouldDiscardOldPrimaryObservationsFromBeforeTheRoleChange() {
         // Given
-        lastRoleChange.sealed("pg1", "pg2");
+        lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
         pass(AGE.minusNanos(1));
-        Evidence known = lastRoleChange.since(evidence);
+        Evidence known = lastRoleChange.withoutObsolete(evidence);
 
         // Then
         assertThat(known.of("pg1")).isEmpty();
@@ -48,26 +48,26 @@ class LastRoleChangeTest {
     @Test
     void shouldKeepOldPrimaryObservationsFromAfterTheRoleChange() {
         // Given
-        lastRoleChange.sealed("pg1", "pg2");
+        lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
         pass(AGE);
 
         // Then
-        assertThat(lastRoleChange.since(evidence)).isEqualTo(evidence);
+        assertThat(lastRoleChange.withoutObsolete(evidence)).isEqualTo(evidence);
         assertThat(lastRoleChange.recent()).isTrue();
     }
 
     @Test
     void shouldExpireOnceNoFreshObservationCanPredateTheRoleChange() {
         // Given
-        lastRoleChange.sealed("pg1", "pg2");
+        lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
-        pass(Sighting.FRESH.plusNanos(1));
+        pass(AgedObservation.FRESH.plusNanos(1));
 
         // Then
-        assertThat(lastRoleChange.since(evidence)).isEqualTo(evidence);
+        assertThat(lastRoleChange.withoutObsolete(evidence)).isEqualTo(evidence);
         assertThat(lastRoleChange.recent()).isFalse();
     }
 
@@ -76,13 +76,13 @@ class LastRoleChangeTest {
     void shouldIgnoreFailedProbesOfTheNewPrimaryFromBeforeItsSeal() {
         // Given
         Evidence down = refused("pg2");
-        lastRoleChange.sealed("pg1", "pg2");
+        lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
         pass(AGE.minusNanos(1));
 
         // Then
-        assertThat(lastRoleChange.since(down).of("pg2")).isEmpty();
+        assertThat(lastRoleChange.withoutObsolete(down).of("pg2")).isEmpty();
     }
 
     /**
@@ -92,14 +92,14 @@ class LastRoleChangeTest {
     void shouldCountFailedProbesOfTheNewPrimaryFromItsSealOn() {
         // Given
         Evidence down = refused("pg2");
-        lastRoleChange.sealed("pg1", "pg2");
+        lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
         pass(AGE.plus(Duration.ofSeconds(2)));
 
         // Then
-        assertThat(lastRoleChange.since(down).of("pg2").get("a"))
-                .extracting(Sighting::missing)
+        assertThat(lastRoleChange.withoutObsolete(down).of("pg2").get("a"))
+                .extracting(AgedObservation::missedFor)
                 .isEqualTo(Duration.ofSeconds(2));
     }
 
@@ -107,19 +107,19 @@ class LastRoleChangeTest {
     @Test
     void shouldKeepAPrimarysResponsesFromBeforeItsReadoption() {
         // Given
-        lastRoleChange.sealed("pg1", "pg1");
+        lastRoleChange.recordSeal("pg1", "pg1");
 
         // When
         pass(AGE.minusNanos(1));
 
         // Then
-        assertThat(lastRoleChange.since(evidence)).isEqualTo(evidence);
-        assertThat(lastRoleChange.since(refused("pg1")).of("pg1")).isEmpty();
+        assertThat(lastRoleChange.withoutObsolete(evidence)).isEqualTo(evidence);
+        assertThat(lastRoleChange.withoutObsolete(refused("pg1")).of("pg1")).isEmpty();
         assertThat(lastRoleChange.recent()).isFalse();
     }
 
     private static Evidence refused(String node) {
-        DeciderFixture fixture = new DeciderFixture("").whole();
+        DeciderFixture fixture = new DeciderFixture("").healthy();
         fixture.refuses(node);
         return aged(fixture.evidence());
     }
@@ -129,14 +129,16 @@ class LastRoleChangeTest {
     }
 
     private static Evidence aged(Evidence fresh) {
-        Map<String, Map<String, Sighting>> aged = new HashMap<>();
+        Map<String, Map<String, AgedObservation>> aged = new HashMap<>();
         fresh.byNode()
                 .forEach(
                         (node, seen) -> {
-                            Map<String, Sighting> older = new HashMap<>();
+                            Map<String, AgedObservation> older = new HashMap<>();
                             seen.forEach(
                                     (vantage, sighting) ->
-                                            older.put(vantage, new Sighting(sighting.seen(), AGE)));
+                                            older.put(
+                                                    vantage,
+                                                    new AgedObservation(sighting.seen(), AGE)));
                             aged.put(node, older);
                         });
         return new Evidence(aged);

@@ -57,7 +57,7 @@ class RefusalsTest {
     }
 
     private void refuse(Veto veto) {
-        refusals.tell(new Epoch(4), veto, veto.text(), Map.of());
+        refusals.report(new Epoch(4), veto, veto.text(), Map.of());
     }
 
     private List<String> alerts() {

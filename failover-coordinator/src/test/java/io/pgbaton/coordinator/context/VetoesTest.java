@@ -7,7 +7,7 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.domain.Exposure;
+import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
@@ -109,13 +109,13 @@ class VetoesTest {
         // Given
         DeciderFixture fixture = convicted("");
         Vetoes vetoes = vetoes(fixture, 3);
-        vetoes.standing(
+        vetoes.firstVetoOrHold(
                 fixture.topology("pg1"),
                 fixture.judgement(fixture.topology("pg1")),
                 fixture.evidence());
 
         // When
-        vetoes.healthy();
+        vetoes.releaseFleetHold();
 
         // Then
         assertThat(fixture.book.requests().hold()).isEmpty();
@@ -129,7 +129,7 @@ class VetoesTest {
         fixture.book.requests().hold(theirs);
 
         // When
-        vetoes(fixture, 0).healthy();
+        vetoes(fixture, 0).releaseFleetHold();
 
         // Then
         assertThat(fixture.book.requests().hold()).contains(theirs);
@@ -144,8 +144,8 @@ class VetoesTest {
         Refusals successors = new Refusals(fixture.context, fixture.book);
 
         // When
-        refusals.tell(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
-        successors.tell(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
+        refusals.report(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
+        successors.report(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
         successors.clear();
 
         // Then
@@ -168,7 +168,7 @@ class VetoesTest {
         Refusals refusals = new Refusals(fixture.context, fixture.book);
 
         // When
-        refusals.tell(fixture.topology("pg1").epoch(), Veto.TOO_FEW_REACHABLE, "few", Map.of());
+        refusals.report(fixture.topology("pg1").epoch(), Veto.TOO_FEW_REACHABLE, "few", Map.of());
         refusals.clear();
 
         // Then
@@ -178,7 +178,7 @@ class VetoesTest {
 
     private static Optional<Vetoes.Objection> standing(DeciderFixture fixture, int others) {
         return vetoes(fixture, others)
-                .standing(
+                .firstVetoOrHold(
                         fixture.topology("pg1"),
                         fixture.judgement(fixture.topology("pg1")),
                         fixture.evidence());
@@ -188,14 +188,14 @@ class VetoesTest {
         FleetLedger ledger = FleetLedger.EMPTY;
         for (int i = 0; i < others; i++) {
             Instant at = DeciderFixture.NOW.minusSeconds(i);
-            ledger = ledger.with("other" + i, at, Duration.ofMinutes(1));
+            ledger = ledger.withFailover("other" + i, at, Duration.ofMinutes(1));
         }
         Versioned<FleetLedger> stored = new Versioned<>(ledger, 1, 1);
         return new Vetoes(
                 fixture.context,
                 fixture.book,
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 5, () -> Optional.of(stored)),
-                new Exposure());
+                new AsyncDataLossEstimate());
     }
 
     private static DeciderFixture convicted(String more) {

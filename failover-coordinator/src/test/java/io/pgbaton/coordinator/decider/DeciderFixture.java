@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.decider;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeException;
@@ -15,11 +15,11 @@ import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.context.AlertRouter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judge;
 import io.pgbaton.coordinator.domain.Judgement;
-import io.pgbaton.coordinator.domain.Sighting;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
@@ -50,17 +50,17 @@ public final class DeciderFixture {
 
     public final MemoryStore store = new MemoryStore();
     public final List<Event> told = new CopyOnWriteArrayList<>();
-    public final JournalBook book;
+    public final JournalStore book;
     public final RecoveryContext context;
-    private final Map<String, Map<String, Sighting>> sights = new HashMap<>();
+    private final Map<String, Map<String, AgedObservation>> sights = new HashMap<>();
     private Instant now = NOW;
 
     /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
     public DeciderFixture(String more) {
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
         book =
-                new JournalBook(
-                        store, "orders", new Fence(Key.decider("orders"), token), step -> {});
+                new JournalStore(
+                        store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
                 new RecoveryContext(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", more),
@@ -86,7 +86,7 @@ public final class DeciderFixture {
     /**
      * Reports a healthy cluster, in which both standbys stream from pg1 and no restart is pending.
      */
-    public DeciderFixture whole() {
+    public DeciderFixture healthy() {
         answers("pg1", primary());
         answers("pg2", standby("pg2"));
         answers("pg3", standby("pg3"));
@@ -153,7 +153,7 @@ public final class DeciderFixture {
     public Topology topology(String primary, long epoch) {
         TreeSet<String> voters = new TreeSet<>(List.of("pg1", "pg2", "pg3"));
         voters.remove(primary);
-        DurabilityRule rule = new DurabilityRule(new Epoch(epoch), primary, voters, 1);
+        QuorumRule rule = new QuorumRule(new Epoch(epoch), primary, voters, 1);
         return new Topology(new Epoch(epoch), primary, rule, null, 2, NOW, "adopted");
     }
 
@@ -174,22 +174,22 @@ public final class DeciderFixture {
 
     /** Returns evidence that consists only of one node's state, as observed from one vantage. */
     public static Evidence seen(String node, NodeState state) {
-        Sighting sighting = sighting("a", node, ProbeOutcome.ANSWERED, state);
+        AgedObservation sighting = sighting("a", node, ProbeOutcome.ANSWERED, state);
         return new Evidence(Map.of(node, Map.of("a", sighting)));
     }
 
-    private static Sighting sighting(
+    private static AgedObservation sighting(
             String vantage, String node, ProbeOutcome outcome, @Nullable NodeState state) {
         Long missing = outcome == ProbeOutcome.ANSWERED ? null : 9000L;
         NodeObserved seen =
                 new NodeObserved(
                         "orders", vantage, node, NOW, outcome, NOW, 9000, 9, missing, 1.0, null,
                         state);
-        return new Sighting(seen, Duration.ZERO);
+        return new AgedObservation(seen, Duration.ZERO);
     }
 
     public Evidence evidence() {
-        Map<String, Map<String, Sighting>> all = new HashMap<>();
+        Map<String, Map<String, AgedObservation>> all = new HashMap<>();
         sights.forEach((node, of) -> all.put(node, Map.copyOf(of)));
         return new Evidence(all);
     }

@@ -1,16 +1,16 @@
 package io.pgbaton.coordinator.decider;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
@@ -23,13 +23,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A recovery context and a {@link JournalBook} on an in-memory etcd, with a clock that the test
+ * A recovery context and a {@link JournalStore} on an in-memory etcd, with a clock that the test
  * advances.
  */
 public final class FakeDecider {
 
-    private static final DurabilityRule RULE =
-            new DurabilityRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg1", "pg3")), 1);
+    private static final QuorumRule RULE =
+            new QuorumRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg1", "pg3")), 1);
 
     /** A topology of epoch 4, with pg2 as the primary and {@code ANY 1} of the other nodes. */
     public static final Topology TOPOLOGY =
@@ -39,7 +39,7 @@ public final class FakeDecider {
 
     public final List<Event> told = new CopyOnWriteArrayList<>();
     final MemoryStore store = new MemoryStore();
-    public final JournalBook book;
+    public final JournalStore book;
     public final RecoveryContext context;
 
     public FakeDecider() {
@@ -54,8 +54,8 @@ public final class FakeDecider {
                 store.put(Key.decider("orders"), new Member("d1", "d1:8082", Instant.EPOCH))
                         .revision();
         book =
-                new JournalBook(
-                        store, "orders", new Fence(Key.decider("orders"), token), step -> {});
+                new JournalStore(
+                        store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
                 new RecoveryContext(
                         ClusterFiles.orders("pg%d", "10.0.0.%d", ""),

@@ -2,17 +2,17 @@ package io.pgbaton.coordinator.decider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.Vetoes;
-import io.pgbaton.coordinator.domain.Exposure;
+import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Forecast;
-import io.pgbaton.coordinator.domain.finding.Parts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,10 +111,12 @@ class ForecastPropertyTest {
         Judgement judgement = dead.judgement(topology);
         boolean replaced =
                 judgement.verdict().convicts()
-                        && vetoes(dead).standing(topology, judgement, dead.evidence()).isEmpty();
+                        && vetoes(dead)
+                                .firstVetoOrHold(topology, judgement, dead.evidence())
+                                .isEmpty();
 
         // When
-        Outlook.Loss foretold = outlook(cluster).losses().getFirst();
+        FailureForecast.Loss foretold = outlook(cluster).losses().getFirst();
 
         // Then
         assertThat(foretold.part()).isEqualTo("pg1");
@@ -128,7 +130,7 @@ class ForecastPropertyTest {
         Set<String> following = cluster.following();
 
         // When
-        List<Outlook.Loss> waits =
+        List<FailureForecast.Loss> waits =
                 outlook(cluster).losses().stream()
                         .filter(loss -> loss.then().startsWith("writes wait"))
                         .toList();
@@ -152,18 +154,18 @@ class ForecastPropertyTest {
     @Property
     void shouldFindThatNoStandbyCanReplaceThePrimary(@ForAll("clusters") Cluster cluster) {
         // Given
-        Outlook outlook = outlook(cluster);
+        FailureForecast outlook = outlook(cluster);
         boolean meant = cluster.held || cluster.file.contains("manual");
 
         // When
-        boolean found = Forecast.unreplaced(outlook).isPresent();
+        boolean found = Forecast.noSuccessorFinding(outlook).isPresent();
 
         // Then
         assertThat(found)
                 .isEqualTo(!meant && !outlook.losses().getFirst().then().endsWith(" takes over"));
     }
 
-    private static Outlook outlook(Cluster cluster) {
+    private static FailureForecast outlook(Cluster cluster) {
         DeciderFixture alive = cluster.alive();
         Topology topology = alive.topology("pg1");
         Vetoes vetoes = vetoes(alive);
@@ -171,7 +173,7 @@ class ForecastPropertyTest {
                         alive.context.spec(),
                         topology,
                         alive.evidence(),
-                        Parts.UNKNOWN,
+                        ComponentStatus.UNKNOWN,
                         cluster.following())
                 .outlook(then -> vetoes.succession(topology, then));
     }
@@ -182,6 +184,6 @@ class ForecastPropertyTest {
                 fixture.context,
                 fixture.book,
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 5, () -> Optional.of(none)),
-                new Exposure());
+                new AsyncDataLossEstimate());
     }
 }

@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.decider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.domain.NextStep;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 class NextStepTest {
 
     private static final Epoch FIVE = new Epoch(5);
-    private static final Duration SHORT = NextStep.IN_VAIN;
+    private static final Duration SHORT = NextStep.STALL_TIMEOUT;
     private static final Duration LONG = SHORT.plusNanos(1);
 
-    private final DeciderFixture fixture = new DeciderFixture("").whole();
+    private final DeciderFixture fixture = new DeciderFixture("").healthy();
 
     /** An open recovery is continued first, even if the primary has been declared failed. */
     @Test
@@ -44,7 +44,7 @@ class NextStepTest {
         Topology topology = fixture.topology("pg1");
 
         // Then
-        assertThat(next(null, Duration.ZERO, true, topology)).isEqualTo(new NextStep.Replace());
+        assertThat(next(null, Duration.ZERO, true, topology)).isEqualTo(new NextStep.FailOver());
         assertThat(next(null, Duration.ZERO, false, topology)).isEqualTo(new NextStep.Keep());
     }
 
@@ -121,7 +121,7 @@ class NextStepTest {
         // Given
         fixture.refuses("pg1");
         Topology whole = fixture.topology("pg1");
-        DurabilityRule alone = new DurabilityRule(whole.epoch(), "pg1", whole.rule().voters(), 0);
+        QuorumRule alone = new QuorumRule(whole.epoch(), "pg1", whole.rule().voters(), 0);
         Topology topology =
                 new Topology(
                         whole.epoch(),
@@ -168,11 +168,11 @@ class NextStepTest {
     }
 
     private static Journal readopting() {
-        return begun().in(RecoveryPhase.READOPTING);
+        return begun().withPhase(RecoveryPhase.READOPTING);
     }
 
     private static Journal promoting() {
-        return begun().choosing(
+        return begun().withCandidate(
                         new Journal.Candidate("pg2", rule(1), new Fork(1, new Lsn(1000), null)),
                         Map.of());
     }
@@ -181,7 +181,7 @@ class NextStepTest {
         return new EpochRecord(FIVE, EpochRecord.Outcome.BEGUN, rule(n), null, List.of());
     }
 
-    private static DurabilityRule rule(int n) {
-        return new DurabilityRule(FIVE, "pg2", new TreeSet<>(List.of("pg1", "pg3")), n);
+    private static QuorumRule rule(int n) {
+        return new QuorumRule(FIVE, "pg2", new TreeSet<>(List.of("pg1", "pg3")), n);
     }
 }

@@ -3,14 +3,14 @@ package io.pgbaton.coordinator.decider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
@@ -26,7 +26,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.Epochs;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.FakeNodes;
 import io.pgbaton.coordinator.recovery.RecordingDialer;
 import io.pgbaton.coordinator.recovery.RecordingDialer.Statement;
@@ -54,7 +54,7 @@ class StreamingEngineTest {
 
     private final SeenCluster cluster = new SeenCluster();
     private final RecoveryFixture fixture = new RecoveryFixture();
-    private final JournalBook book = fixture.book;
+    private final JournalStore book = fixture.book;
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
     private final RecoveryContext context = ofFour(fixture.context(dialer));
     private final Instant now = context.clock().instant();
@@ -79,11 +79,11 @@ class StreamingEngineTest {
         STANDBYS.forEach(dialer::refuse);
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
-        assertThat(engine.calm()).isTrue();
-        assertThat(book.open()).isEmpty();
+        assertThat(engine.wasHealthy()).isTrue();
+        assertThat(book.openJournal()).isEmpty();
         await().until(() -> dialer.seen().size() >= 4);
         assertThat(dialer.seen()).noneMatch(StreamingEngineTest::mayChange);
     }
@@ -104,7 +104,7 @@ class StreamingEngineTest {
         Topology topology = decider.book.topology().orElseThrow();
         assertThat(topology.epoch()).isEqualTo(Epoch.FIRST);
         assertThat(topology.primary()).isEqualTo("pg1");
-        assertThat(decider.book.open()).isEmpty();
+        assertThat(decider.book.openJournal()).isEmpty();
     }
 
     @Test
@@ -134,7 +134,7 @@ class StreamingEngineTest {
         primaryDies();
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
         assertSealed(2, "r2");
@@ -151,13 +151,13 @@ class StreamingEngineTest {
         primaryDies("r3", "r4");
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
         assertThat(refusal(book).veto()).isEqualTo(Refusal.TOO_FEW_REACHABLE);
         assertThat(refusal(book).nodes()).containsOnlyKeys("r3", "r4");
         assertUntouched();
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
     }
 
     @Test
@@ -169,7 +169,7 @@ class StreamingEngineTest {
         fixture.r3.standby = false;
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
         await().until(() -> isFenced("r3"));
@@ -181,10 +181,10 @@ class StreamingEngineTest {
         // Given
         waitingFor(1);
         primaryDies();
-        book.requests().answer(SwitchoverRequest.ask("1", "ann", "r3", null, false, now));
+        book.requests().storeResult(SwitchoverRequest.request("1", "ann", "r3", null, false, now));
 
         // When
-        engine.round(book.topology().orElseThrow(), begun());
+        engine.runRound(book.topology().orElseThrow(), begun());
 
         // Then
         assertSealed(2, "r2");
@@ -202,10 +202,10 @@ class StreamingEngineTest {
         primaryDies("r4");
 
         // When
-        engine.round(book.topology().orElseThrow(), begun());
+        engine.runRound(book.topology().orElseThrow(), begun());
 
         // Then
-        assertThat(book.open()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
         assertThat(epochs()).containsExactly(Epoch.FIRST, TWO);
         assertThat(dialer.seen()).noneMatch(s -> s.sql().contains("primary_conninfo = 'host"));
     }
@@ -217,7 +217,7 @@ class StreamingEngineTest {
         primaryDies("r2");
 
         // When
-        engine.round(book.topology().orElseThrow(), r2Chosen());
+        engine.runRound(book.topology().orElseThrow(), r2Chosen());
 
         // Then
         assertSealed(3, "r3");
@@ -236,10 +236,10 @@ class StreamingEngineTest {
         primaryDies("r2", "r4");
 
         // When
-        engine.round(book.topology().orElseThrow(), r2Chosen());
+        engine.runRound(book.topology().orElseThrow(), r2Chosen());
 
         // Then
-        assertThat(book.open()).map(Journal::phase).contains(RecoveryPhase.PROMOTING);
+        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.PROMOTING);
         assertThat(epochs()).containsExactly(Epoch.FIRST, TWO);
         assertThat(refusal(book).veto()).isEqualTo(Veto.CANDIDATE_LOST.label());
         assertThat(dialer.seen()).noneMatch(Statement::changes);
@@ -255,18 +255,18 @@ class StreamingEngineTest {
         Topology topology = waitingFor(1);
         primaryDies();
         promisedElsewhere("r3");
-        book.requests().answer(order());
+        book.requests().storeResult(order());
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
         assertThat(refusal(book).veto()).isEqualTo(Refusal.ETCD_BEHIND);
         assertThat(book.requests().failover())
-                .map(FailoverRequest::state)
-                .contains(FailoverRequest.State.REFUSED);
+                .map(ForcedFailoverRequest::state)
+                .contains(ForcedFailoverRequest.State.REFUSED);
         assertUntouched();
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
     }
 
     @Test
@@ -277,12 +277,12 @@ class StreamingEngineTest {
         promisedElsewhere("r3");
 
         // When
-        engine.round(book.topology().orElseThrow(), begun());
+        engine.runRound(book.topology().orElseThrow(), begun());
 
         // Then
         assertThat(refusal(book).veto()).isEqualTo(Refusal.ETCD_BEHIND);
         assertUntouched();
-        assertThat(book.open()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
     }
 
     /** The hold is pgbaton's own. An operator's hold would block a forced failover too. */
@@ -295,16 +295,16 @@ class StreamingEngineTest {
         book.requests().hold(hold);
 
         // When
-        engine.round(topology, null);
+        engine.runRound(topology, null);
 
         // Then
         assertThat(refusal(book).veto()).isEqualTo(Veto.ON_HOLD.label());
         assertUntouched();
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
 
         // When
-        book.requests().answer(order());
-        engine.round(topology, null);
+        book.requests().storeResult(order());
+        engine.runRound(topology, null);
 
         // Then
         assertSealed(2, "r2");
@@ -318,7 +318,7 @@ class StreamingEngineTest {
     }
 
     private static StreamingEngine engine(
-            SeenCluster cluster, RecoveryContext context, JournalBook book, MemoryStore store) {
+            SeenCluster cluster, RecoveryContext context, JournalStore book, MemoryStore store) {
         FleetBudget fleet =
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, () -> store.get(Key.fleet()));
         DeciderContext decider =
@@ -349,7 +349,7 @@ class StreamingEngineTest {
 
     /** Stores and returns a topology in which a commit on r1 waits for n standbys. */
     private Topology waitingFor(int n) {
-        DurabilityRule rule = new DurabilityRule(Epoch.FIRST, "r1", new TreeSet<>(STANDBYS), n);
+        QuorumRule rule = new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(STANDBYS), n);
         Topology topology = book.topology().orElseThrow().withRule(rule, "a test");
         book.write(topology);
         return topology;
@@ -378,22 +378,22 @@ class StreamingEngineTest {
     }
 
     private Journal r2Chosen() {
-        DurabilityRule rule = new DurabilityRule(TWO, "r2", new TreeSet<>(List.of("r3", "r4")), 2);
+        QuorumRule rule = new QuorumRule(TWO, "r2", new TreeSet<>(List.of("r3", "r4")), 2);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
-        return book.write(begun().choosing(new Journal.Candidate("r2", rule, fork), Map.of()));
+        return book.write(begun().withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
     }
 
-    private FailoverRequest order() {
-        return FailoverRequest.look("1", "ann", "it burns", null, false, now)
-                .accepting("2", List.of(), now);
+    private ForcedFailoverRequest order() {
+        return ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, false, now)
+                .confirm("2", List.of(), now);
     }
 
-    private static NodeState primary(DurabilityRule rule) {
+    private static NodeState primary(QuorumRule rule) {
         List<NodeState.Sender> senders =
                 rule.voters().stream()
                         .map(node -> new NodeState.Sender(node, "streaming", "quorum", null, 0))
                         .toList();
-        return state(false, rule.names().value(), null, senders);
+        return state(false, rule.standbyNames().value(), null, senders);
     }
 
     private static NodeState streaming(String node) {
@@ -427,7 +427,7 @@ class StreamingEngineTest {
         return book.epochs().stream().map(EpochRecord::epoch).toList();
     }
 
-    private static Refusal refusal(JournalBook book) {
+    private static Refusal refusal(JournalStore book) {
         return book.notices().refusal().orElseThrow();
     }
 
@@ -435,7 +435,7 @@ class StreamingEngineTest {
         Topology sealed = book.topology().orElseThrow();
         assertThat(sealed.epoch()).isEqualTo(new Epoch(epoch));
         assertThat(sealed.primary()).isEqualTo(primary);
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
     }
 
     /** Asserts that no node was contacted at all. */

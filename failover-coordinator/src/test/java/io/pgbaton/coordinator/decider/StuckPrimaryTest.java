@@ -47,7 +47,7 @@ class StuckPrimaryTest {
     }
 
     private boolean convicted(long lastedMillis) {
-        return stuck.convicts(FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> false);
+        return stuck.redialOrConvict(FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> false);
     }
 
     @Test
@@ -64,7 +64,7 @@ class StuckPrimaryTest {
     void shouldLeaveTheVotersOfAHealthyPrimaryAlone() {
         // When
         boolean convicted =
-                stuck.convicts(
+                stuck.redialOrConvict(
                         FakeDecider.TOPOLOGY,
                         Judgements.of(new Verdict.Healthy(), "answers"),
                         () -> true);
@@ -93,7 +93,7 @@ class StuckPrimaryTest {
                         Set.of());
 
         // When
-        stuck.convicts(FakeDecider.TOPOLOGY, shut, () -> replaceable);
+        stuck.redialOrConvict(FakeDecider.TOPOLOGY, shut, () -> replaceable);
 
         // Then
         if (replaceable) {

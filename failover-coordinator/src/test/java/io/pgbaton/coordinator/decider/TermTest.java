@@ -3,15 +3,15 @@ package io.pgbaton.coordinator.decider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Versioned;
@@ -23,7 +23,7 @@ import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.TopologyChanged;
-import io.pgbaton.operations.orders.RestoreOrders;
+import io.pgbaton.operations.requests.RestoreRequests;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ class TermTest {
             new Topology(
                     new Epoch(7),
                     "pg2",
-                    new DurabilityRule(new Epoch(7), "pg2", new TreeSet<>(List.of("pg3")), 1),
+                    new QuorumRule(new Epoch(7), "pg2", new TreeSet<>(List.of("pg3")), 1),
                     null,
                     4,
                     Instant.parse("2026-01-02T03:04:05Z"),
@@ -110,15 +110,17 @@ class TermTest {
                                         .contains("pg1"));
     }
 
-    private Fence elect() {
+    private LeaderGuard elect() {
         Key<Member> key = Key.decider("orders");
         store.put(key, new Member("coordinator-1", "localhost:8082", Instant.EPOCH));
-        return new Fence(key, store.get(key).orElseThrow().createRevision());
+        return new LeaderGuard(key, store.get(key).orElseThrow().createRevision());
     }
 
     private Restoration plannedRestore() {
-        return new RestoreOrders(store, "orders", Clock.systemUTC())
-                .plan(SPEC, new RestoreOrders.Wish("ann", null, null, Set.of(), false));
+        return new RestoreRequests(store, "orders", Clock.systemUTC())
+                .plan(
+                        SPEC,
+                        new RestoreRequests.RestoreParameters("ann", null, null, Set.of(), false));
     }
 
     private DeciderContext context() {

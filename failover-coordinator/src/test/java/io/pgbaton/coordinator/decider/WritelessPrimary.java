@@ -9,7 +9,7 @@ import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Judgements;
 import io.pgbaton.coordinator.domain.Verdict;
-import io.pgbaton.coordinator.orders.PolicySwitchovers;
+import io.pgbaton.coordinator.requests.PolicySwitchovers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +34,7 @@ public final class WritelessPrimary {
      * @param failover the contents of the cluster file's {@code failover} section, on one line
      */
     public WritelessPrimary(String failover) {
-        fixture = new DeciderFixture("  failover: { " + failover + " }\n").whole();
+        fixture = new DeciderFixture("  failover: { " + failover + " }\n").healthy();
         topology = fixture.topology("pg1");
         policy =
                 new PolicySwitchovers(
@@ -49,7 +49,7 @@ public final class WritelessPrimary {
      * Reports the verdict for {@code failover.silence}, which is how long it must last to trigger a
      * switchover.
      */
-    public void standsAs(Verdict verdict) {
+    public void reportForSilence(Verdict verdict) {
         lasts(verdict, SILENCE);
     }
 
@@ -61,7 +61,7 @@ public final class WritelessPrimary {
     }
 
     public void look(Verdict verdict) {
-        policy.serve(topology, judged(verdict));
+        policy.requestIfDue(topology, judged(verdict));
     }
 
     public static Judgement judged(Verdict verdict) {

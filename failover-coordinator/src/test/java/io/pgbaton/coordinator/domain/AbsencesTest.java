@@ -19,11 +19,11 @@ class AbsencesTest {
     @Test
     void shouldListVotersAbsentLongerThanTheLimit() {
         // Given
-        absences.saw(FOUR, VOTERS, Set.of("pg2"), at(0));
-        absences.saw(FOUR, VOTERS, Set.of(), at(5));
+        absences.recordCheck(FOUR, VOTERS, Set.of("pg2"), at(0));
+        absences.recordCheck(FOUR, VOTERS, Set.of(), at(5));
 
         // When
-        Set<String> gone = absences.longerThan(TEN, at(11));
+        Set<String> gone = absences.absentLongerThan(TEN, at(11));
 
         // Then
         assertThat(gone).containsExactly("pg3");
@@ -32,10 +32,10 @@ class AbsencesTest {
     @Test
     void shouldNotListAVoterExactlyAtTheLimit() {
         // Given
-        absences.saw(FOUR, VOTERS, Set.of("pg2"), at(0));
+        absences.recordCheck(FOUR, VOTERS, Set.of("pg2"), at(0));
 
         // When
-        Set<String> gone = absences.longerThan(TEN, at(10));
+        Set<String> gone = absences.absentLongerThan(TEN, at(10));
 
         // Then
         assertThat(gone).isEmpty();
@@ -44,12 +44,12 @@ class AbsencesTest {
     @Test
     void shouldRestartTheTimerIfTheVoterWasBackInBetween() {
         // Given
-        absences.saw(FOUR, VOTERS, Set.of(), at(0));
-        absences.saw(FOUR, VOTERS, Set.of("pg3"), at(6));
-        absences.saw(FOUR, VOTERS, Set.of(), at(7));
+        absences.recordCheck(FOUR, VOTERS, Set.of(), at(0));
+        absences.recordCheck(FOUR, VOTERS, Set.of("pg3"), at(6));
+        absences.recordCheck(FOUR, VOTERS, Set.of(), at(7));
 
         // When
-        Set<String> gone = absences.longerThan(TEN, at(11));
+        Set<String> gone = absences.absentLongerThan(TEN, at(11));
 
         // Then
         assertThat(gone).containsExactly("pg2");
@@ -58,13 +58,13 @@ class AbsencesTest {
     @Test
     void shouldRestartTheTimerInANewEpochAndForgetNonVoters() {
         // Given
-        absences.saw(FOUR, VOTERS, Set.of(), at(0));
-        absences.saw(FOUR.next(), VOTERS, Set.of(), at(9));
-        absences.saw(FOUR.next(), List.of("pg3"), Set.of(), at(9));
+        absences.recordCheck(FOUR, VOTERS, Set.of(), at(0));
+        absences.recordCheck(FOUR.next(), VOTERS, Set.of(), at(9));
+        absences.recordCheck(FOUR.next(), List.of("pg3"), Set.of(), at(9));
 
         // When
-        Set<String> soon = absences.longerThan(TEN, at(11));
-        Set<String> late = absences.longerThan(TEN, at(20));
+        Set<String> soon = absences.absentLongerThan(TEN, at(11));
+        Set<String> late = absences.absentLongerThan(TEN, at(20));
 
         // Then
         assertThat(soon).isEmpty();

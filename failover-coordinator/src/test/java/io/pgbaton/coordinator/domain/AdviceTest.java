@@ -16,8 +16,8 @@ class AdviceTest {
     @Test
     void shouldNameTheNodeToPromoteAndItsFollowers() {
         // Given
-        seen.state("pg2", NodeStates.alone("0/3000000"), "a")
-                .state("pg3", NodeStates.alone("0/3000080"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/3000000"), "a")
+                .state("pg3", NodeStates.disconnectedStandby("0/3000080"), "a");
 
         // When
         Advice advice = Advice.of(spec, topology, topology.rules(), seen.evidence());
@@ -32,7 +32,7 @@ class AdviceTest {
     @Test
     void shouldReportThatAFailoverWouldBeRefused() {
         // Given
-        seen.state("pg2", NodeStates.alone("0/3000000"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/3000000"), "a");
 
         // When
         Advice advice = Advice.of(spec, topology, topology.rules(), seen.evidence());

@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ class CandidateChoicePropertyTest {
             boolean delayed,
             String system) {}
 
-    record Situation(List<Standby> standbys, List<DurabilityRule> rules, int n) {
+    record Situation(List<Standby> standbys, List<QuorumRule> rules, int n) {
 
         ClusterSpec spec() {
             List<ClusterSpec.Node> nodes = new ArrayList<>();
@@ -118,7 +118,7 @@ class CandidateChoicePropertyTest {
                             .filter(r -> r.systemIdentifier().equals(system))
                             .map(Revoked::node)
                             .toList();
-            assertThat(Quorum.enough(situation.rules, same)).isTrue();
+            assertThat(Quorum.hasEnoughRevoked(situation.rules, same)).isTrue();
         }
     }
 
@@ -142,7 +142,7 @@ class CandidateChoicePropertyTest {
 
         // Then
         if (outcome instanceof CandidateChoice.Outcome.Chosen(var candidate)) {
-            DurabilityRule rule = candidate.rule();
+            QuorumRule rule = candidate.rule();
             assertThat(rule.epoch()).isEqualTo(new Epoch(9));
             assertThat(rule.primary()).isEqualTo(candidate.node());
             assertThat(rule.voters()).doesNotContain(candidate.node()).isNotEmpty();
@@ -203,13 +203,13 @@ class CandidateChoicePropertyTest {
                                         .as((rules, n) -> new Situation(standbys, rules, n)));
     }
 
-    private static Arbitrary<List<DurabilityRule>> rules(int standbys) {
+    private static Arbitrary<List<QuorumRule>> rules(int standbys) {
         List<String> names = IntStream.range(2, standbys + 2).mapToObj(i -> "pg" + i).toList();
         Arbitrary<Set<String>> voters = Arbitraries.of(names).set().ofMinSize(1);
         return Combinators.combine(voters, Arbitraries.integers().between(1, 5))
                 .as(
                         (set, n) ->
-                                new DurabilityRule(
+                                new QuorumRule(
                                         new Epoch(3),
                                         "pg1",
                                         new TreeSet<>(set),

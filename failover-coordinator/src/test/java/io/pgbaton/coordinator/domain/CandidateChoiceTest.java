@@ -2,14 +2,14 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -94,7 +94,7 @@ class CandidateChoiceTest {
             @Nullable String revoked,
             String outcome) {
         // Given
-        List<DurabilityRule> counted = rules(rules);
+        List<QuorumRule> counted = rules(rules);
 
         // When
         CandidateChoice.Outcome chosen =
@@ -193,12 +193,12 @@ class CandidateChoiceTest {
         };
     }
 
-    private static List<DurabilityRule> rules(String text) {
-        List<DurabilityRule> rules = new ArrayList<>();
+    private static List<QuorumRule> rules(String text) {
+        List<QuorumRule> rules = new ArrayList<>();
         for (String rule : text.split("; ")) {
             List<String> words = words(rule);
             rules.add(
-                    new DurabilityRule(
+                    new QuorumRule(
                             new Epoch(3 + rules.size()),
                             "pg1",
                             new TreeSet<>(words.subList(2, words.size())),
@@ -218,7 +218,7 @@ class CandidateChoiceTest {
         Marker marker = new Marker(new Epoch(odd.equals("epoch-2") ? 2 : 3), "pg1", new Lsn(1));
         return CandidateChoiceFixture.revoked(
                 parts[0],
-                new Position(marker, history, Lsn.parse("0/" + parts[1])),
+                new WalPosition(marker, history, Lsn.parse("0/" + parts[1])),
                 odd.equals("alien") ? "6666" : "7000",
                 switch (odd) {
                     case "v18" -> 180000;

@@ -41,9 +41,9 @@ class CandidatesTest {
 
         // When, Then
         assertThat(candidates.best(null)).isEqualTo("pg3");
-        assertThat(candidates.end("pg2")).isEqualTo("an unknown position");
-        assertThat(candidates.end("pg3")).isEqualTo("0/1");
-        assertThat(candidates.end("pg9")).isEqualTo("an unknown position");
+        assertThat(candidates.walEndText("pg2")).isEqualTo("an unknown position");
+        assertThat(candidates.walEndText("pg3")).isEqualTo("0/1");
+        assertThat(candidates.walEndText("pg9")).isEqualTo("an unknown position");
     }
 
     @Test
@@ -63,7 +63,7 @@ class CandidatesTest {
                 spec,
                 "pg1",
                 new TreeMap<>(heard),
-                node -> Eligibility.declared(spec, "pg1", Mandate.AUTOMATIC, node));
+                node -> Eligibility.fromClusterFile(spec, "pg1", Mandate.AUTOMATIC, node));
     }
 
     private static NodeState at(int timeline, @Nullable String end) {

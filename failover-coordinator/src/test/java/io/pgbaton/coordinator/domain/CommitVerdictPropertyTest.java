@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.HeartbeatOutcome;
@@ -108,7 +108,7 @@ class CommitVerdictPropertyTest {
                         .filter(i -> situation.dry.get(i) < SILENCE)
                         .mapToObj(i -> "pg" + (i + 2))
                         .collect(Collectors.toSet());
-        DurabilityRule rule = situation.topology().rule();
+        QuorumRule rule = situation.topology().rule();
         assertThat(stuck).isEqualTo(hanging >= 2 && !rule.acknowledgedBy(maybeFed));
     }
 

@@ -1,15 +1,15 @@
 package io.pgbaton.coordinator.domain;
 
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.DESCENDANT;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.OF_PG2;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.SEALED;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.UNTOUCHED;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.at;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.given;
-import static io.pgbaton.coordinator.domain.GivenUpEpochs.unsealed;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.DESCENDANT;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.OF_PG2;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.SEALED;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.UNTOUCHED;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.at;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.given;
+import static io.pgbaton.coordinator.domain.AbandonedEpochsFixture.unsealed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class DescentTest {
     @Test
     void shouldRequireAllRulesIfEnoughVotersAreRevokedForAll() {
         // When
-        List<DurabilityRule> rules =
+        List<QuorumRule> rules =
                 unsealed(given(4, OF_PG2)).rules(List.of(DESCENDANT, THE_CANDIDATE));
 
         // Then
@@ -41,11 +41,11 @@ class DescentTest {
     @Test
     void shouldNotRequireTheRulesOfEpochsBeforeTheOneThatItDescendsFrom() {
         // Given
-        DurabilityRule ofPg4 = Fixtures.rule(5, "pg4", 1, "pg5");
-        Unsealed unsealed = unsealed(given(4, OF_PG2), given(5, ofPg4));
+        QuorumRule ofPg4 = Fixtures.rule(5, "pg4", 1, "pg5");
+        AbandonedEpochs unsealed = unsealed(given(4, OF_PG2), given(5, ofPg4));
 
         // When
-        List<DurabilityRule> rules = unsealed.rules(List.of(at("pg5", 5, "pg4", 2)));
+        List<QuorumRule> rules = unsealed.rules(List.of(at("pg5", 5, "pg4", 2)));
 
         // Then
         assertThat(rules).containsExactly(ofPg4);
@@ -60,7 +60,7 @@ class DescentTest {
         Revoked noVoter = at("pg5", 4, "pg2", 2);
 
         // When
-        List<DurabilityRule> rules = unsealed(given(4, OF_PG2)).rules(List.of(UNTOUCHED, noVoter));
+        List<QuorumRule> rules = unsealed(given(4, OF_PG2)).rules(List.of(UNTOUCHED, noVoter));
 
         // Then
         assertThat(rules).containsExactly(SEALED, OF_PG2);
@@ -73,7 +73,7 @@ class DescentTest {
         Revoked away = at("pg3", 2, "pg2", 1);
 
         // When
-        List<DurabilityRule> rules = unsealed(given(4, OF_PG2)).rules(List.of(away));
+        List<QuorumRule> rules = unsealed(given(4, OF_PG2)).rules(List.of(away));
 
         // Then
         assertThat(rules).containsExactly(SEALED, OF_PG2);

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DryCheckTest {
 
     private static final ClusterSpec THREE = Fixtures.spec(3);
-    private static final List<DurabilityRule> ANY_ONE =
+    private static final List<QuorumRule> ANY_ONE =
             List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3"));
 
     @Test
@@ -71,7 +71,7 @@ class DryCheckTest {
     @Test
     void shouldTolerateOneUnreachableVoterOfThreeWhenTwoMustAcknowledge() {
         // Given
-        List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4"));
+        List<QuorumRule> rules = List.of(Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4"));
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
 
         // When
@@ -84,7 +84,7 @@ class DryCheckTest {
     @Test
     void shouldNotTolerateOneUnreachableVoterOfThreeWhenOneAcknowledges() {
         // Given
-        List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3", "pg4"));
+        List<QuorumRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3", "pg4"));
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
 
         // When
@@ -98,7 +98,7 @@ class DryCheckTest {
     @Test
     void shouldObjectWhenAVoterOfAnUnsealedRuleIsUnreachable() {
         // Given
-        List<DurabilityRule> rules =
+        List<QuorumRule> rules =
                 List.of(
                         Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4"),
                         Fixtures.rule(4, "pg2", 1, "pg3", "pg4"));
@@ -171,7 +171,7 @@ class DryCheckTest {
         Evidence evidence = new EvidenceBuilder().cutOff("pg2", "pg3").evidence();
 
         // Then
-        assertThat(DryCheck.automatic(spec, ANY_ONE, evidence, "pg1", "pg1"))
+        assertThat(DryCheck.checkAutomatic(spec, ANY_ONE, evidence, "pg1", "pg1"))
                 .hasValueSatisfying(
                         refused -> assertThat(refused.veto()).isEqualTo(Veto.NO_CANDIDATE));
         assertThat(DryCheck.check(spec, ANY_ONE, evidence, "pg1")).isEmpty();
@@ -180,7 +180,7 @@ class DryCheckTest {
     @Test
     void shouldNotCountTheNodeThatIsReplaced() {
         // Given
-        List<DurabilityRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2"));
+        List<QuorumRule> rules = List.of(Fixtures.rule(3, "pg1", 1, "pg2"));
         EvidenceBuilder seen = new EvidenceBuilder().cutOff("pg2", "pg3");
 
         // When
@@ -201,7 +201,7 @@ class DryCheckTest {
     }
 
     private static Optional<CandidateChoice.Outcome.Refused> check(
-            ClusterSpec spec, List<DurabilityRule> rules, EvidenceBuilder seen) {
+            ClusterSpec spec, List<QuorumRule> rules, EvidenceBuilder seen) {
         return DryCheck.check(spec, rules, seen.evidence(), "pg1");
     }
 }

@@ -3,9 +3,9 @@ package io.pgbaton.coordinator.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +37,7 @@ class EligibilityTest {
                     ClusterSpec.Region.SAME);
 
     private static final Topology TOPOLOGY = Fixtures.topology(4, 1);
-    private static final List<DurabilityRule> PG2_ALONE =
-            List.of(Fixtures.rule(3, "pg1", 1, "pg2"));
+    private static final List<QuorumRule> PG2_ALONE = List.of(Fixtures.rule(3, "pg1", 1, "pg2"));
     private static final Evidence SEEN =
             new EvidenceBuilder()
                     .state("pg1", EvidenceBuilder.primary(), "a")
@@ -50,22 +49,30 @@ class EligibilityTest {
                 arguments(file("pg9"), "is not in the cluster file"),
                 arguments(file("pg3"), "has promotable: false"),
                 arguments(file("pg4"), "is in region us, but failover.region: same requires eu"),
-                arguments(file("pg1").after("pg1"), "is the primary"),
-                arguments(file("pg2").insteadOf("pg2"), "is the candidate of the open epoch"),
-                arguments(file("pg1").votes(PG2_ALONE), "is not a voter"),
-                arguments(file("pg2").acknowledged(SPEC, PG2_ALONE), "is the only voter"),
-                arguments(Eligibility.anybody("pg5").seen(SEEN), "is unreachable"),
-                arguments(file("pg1").seen(SEEN), "is not a standby"),
+                arguments(file("pg1").requireNotPrimary("pg1"), "is the primary"),
                 arguments(
-                        file("pg2").follows(SPEC, TOPOLOGY, SEEN),
+                        file("pg2").requireNotAbandoned("pg2"),
+                        "is the candidate of the open epoch"),
+                arguments(file("pg1").requireVoter(PG2_ALONE), "is not a voter"),
+                arguments(file("pg2").requireAnotherVoter(SPEC, PG2_ALONE), "is the only voter"),
+                arguments(
+                        Eligibility.ignoringDeclaration("pg5").requireSeenAsStandby(SEEN),
+                        "is unreachable"),
+                arguments(file("pg1").requireSeenAsStandby(SEEN), "is not a standby"),
+                arguments(
+                        file("pg2").requireCaughtUp(SPEC, TOPOLOGY, SEEN),
                         "does not stream through this epoch's replication slot"),
-                arguments(file("pg2").near(SEEN, "pg1"), "is not among the primary's walsenders"),
                 arguments(
-                        Eligibility.member("pg2", false, false, Set.of()),
+                        file("pg2").requireLowLag(SEEN, "pg1"),
+                        "is not among the primary's walsenders"),
+                arguments(
+                        Eligibility.fromPatroniMember("pg2", false, false, Set.of()),
                         "is not a running Patroni member"),
-                arguments(Eligibility.member("pg2", true, false, Set.of()), "has the tag nofail"),
                 arguments(
-                        Eligibility.member("pg2", true, true, Set.of("pg3")),
+                        Eligibility.fromPatroniMember("pg2", true, false, Set.of()),
+                        "has the tag nofail"),
+                arguments(
+                        Eligibility.fromPatroniMember("pg2", true, true, Set.of("pg3")),
                         "is not a synchronous standby"));
     }
 
@@ -77,10 +84,18 @@ class EligibilityTest {
 
     @Test
     void shouldNotObjectToAnEligibleNode() {
-        assertThat(file("pg2").after("pg1").insteadOf(null).votes(PG2_ALONE).seen(SEEN).objection())
+        assertThat(
+                        file("pg2")
+                                .requireNotPrimary("pg1")
+                                .requireNotAbandoned(null)
+                                .requireVoter(PG2_ALONE)
+                                .requireSeenAsStandby(SEEN)
+                                .objection())
                 .isEmpty();
-        assertThat(Eligibility.member("pg2", true, true, Set.of("pg2")).objection()).isEmpty();
-        assertThat(Eligibility.member("pg2", true, true, Set.of()).objection()).isEmpty();
+        assertThat(Eligibility.fromPatroniMember("pg2", true, true, Set.of("pg2")).objection())
+                .isEmpty();
+        assertThat(Eligibility.fromPatroniMember("pg2", true, true, Set.of()).objection())
+                .isEmpty();
     }
 
     /**
@@ -97,9 +112,9 @@ class EligibilityTest {
                 .isEqualTo("is behind pg4: epoch 2 < 3");
     }
 
-    private static String behind(Position own) {
+    private static String behind(WalPosition own) {
         return file("pg2")
-                .among(
+                .requireFurthest(
                         new TreeMap<>(
                                 Map.of(
                                         "pg2",
@@ -111,6 +126,6 @@ class EligibilityTest {
     }
 
     private static Eligibility file(String node) {
-        return Eligibility.declared(SPEC, "pg1", Mandate.AUTOMATIC, node);
+        return Eligibility.fromClusterFile(SPEC, "pg1", Mandate.AUTOMATIC, node);
     }
 }

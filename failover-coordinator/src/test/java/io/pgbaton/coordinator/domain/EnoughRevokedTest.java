@@ -2,9 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,13 +25,13 @@ class EnoughRevokedTest {
 
     @Test
     void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderTheCurrentOrPendingRule() {
-        for (DurabilityRule inForce : rules(3, "pg1")) {
-            for (DurabilityRule pending : rules(3, "pg1")) {
+        for (QuorumRule inForce : rules(3, "pg1")) {
+            for (QuorumRule pending : rules(3, "pg1")) {
                 // Given
                 Topology topology = Fixtures.topology(inForce).withPending(pending);
 
                 // When
-                List<DurabilityRule> counted = Quorum.rules(topology, List.of());
+                List<QuorumRule> counted = Quorum.rules(topology, List.of());
 
                 // Then
                 assertNothingCanBeMissed(counted, inForce, pending);
@@ -41,8 +41,8 @@ class EnoughRevokedTest {
 
     @Test
     void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderAnUnsealedRule() {
-        for (DurabilityRule inForce : rules(3, "pg1")) {
-            for (DurabilityRule unsealed : rules(4, "pg2")) {
+        for (QuorumRule inForce : rules(3, "pg1")) {
+            for (QuorumRule unsealed : rules(4, "pg2")) {
                 // Given
                 EpochRecord abandoned =
                         new EpochRecord(
@@ -53,7 +53,7 @@ class EnoughRevokedTest {
                                 List.of());
 
                 // When
-                List<DurabilityRule> counted =
+                List<QuorumRule> counted =
                         Quorum.rules(Fixtures.topology(inForce), List.of(abandoned));
 
                 // Then
@@ -64,10 +64,12 @@ class EnoughRevokedTest {
 
     @Test
     void I3_shouldMakeAnyTwoRecoveriesOverlap() {
-        for (DurabilityRule rule : rules(3, "pg1")) {
+        for (QuorumRule rule : rules(3, "pg1")) {
             // When
             List<Set<String>> enough =
-                    SETS.stream().filter(set -> Quorum.enough(List.of(rule), set)).toList();
+                    SETS.stream()
+                            .filter(set -> Quorum.hasEnoughRevoked(List.of(rule), set))
+                            .toList();
 
             // Then
             for (Set<String> one : enough) {
@@ -77,12 +79,12 @@ class EnoughRevokedTest {
     }
 
     private static void assertNothingCanBeMissed(
-            Collection<DurabilityRule> counted, DurabilityRule... inUse) {
+            Collection<QuorumRule> counted, QuorumRule... inUse) {
         for (Set<String> revoked : SETS) {
-            if (!Quorum.enough(counted, revoked)) {
+            if (!Quorum.hasEnoughRevoked(counted, revoked)) {
                 continue;
             }
-            for (DurabilityRule rule : inUse) {
+            for (QuorumRule rule : inUse) {
                 Set<String> left = new TreeSet<>(rule.voters());
                 left.removeAll(revoked);
                 assertThat(left.size())
@@ -96,11 +98,11 @@ class EnoughRevokedTest {
         return !Collections.disjoint(one, other);
     }
 
-    private static List<DurabilityRule> rules(int epoch, String primary) {
-        List<DurabilityRule> rules = new ArrayList<>();
+    private static List<QuorumRule> rules(int epoch, String primary) {
+        List<QuorumRule> rules = new ArrayList<>();
         for (Set<String> voters : SETS) {
             for (int n = 1; n <= voters.size() && !voters.contains(primary); n++) {
-                rules.add(new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(voters), n));
+                rules.add(new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(voters), n));
             }
         }
         return rules;

@@ -16,7 +16,7 @@ final class EvidenceBuilder {
 
     private static final Duration AGE = Duration.ofMillis(100);
 
-    private final Map<String, Map<String, Sighting>> byNode = new TreeMap<>();
+    private final Map<String, Map<String, AgedObservation>> byNode = new TreeMap<>();
 
     EvidenceBuilder answered(String node, String... vantages) {
         return state(node, primary(), vantages);
@@ -78,7 +78,7 @@ final class EvidenceBuilder {
 
     /** Sets the age of all observations of this node that were added so far. */
     EvidenceBuilder aged(String node, Duration age) {
-        Map<String, Sighting> of = byNode.getOrDefault(node, Map.of());
+        Map<String, AgedObservation> of = byNode.getOrDefault(node, Map.of());
         List.copyOf(of.values()).forEach(s -> put(s.seen(), age));
         return this;
     }
@@ -96,7 +96,7 @@ final class EvidenceBuilder {
     }
 
     EvidenceBuilder heartbeat(String node, String vantage, NodeObserved.Heartbeat heartbeat) {
-        Sighting known = known(node).get(vantage);
+        AgedObservation known = known(node).get(vantage);
         if (known == null) {
             throw new IllegalStateException(vantage + " has not seen " + node);
         }
@@ -106,7 +106,7 @@ final class EvidenceBuilder {
     /** Adds the outcome of new logins to these vantages' existing observations of the node. */
     EvidenceBuilder logins(String node, NodeObserved.Logins logins, String... vantages) {
         for (String vantage : vantages) {
-            Sighting known = Objects.requireNonNull(known(node).get(vantage));
+            AgedObservation known = Objects.requireNonNull(known(node).get(vantage));
             NodeObserved seen = known.seen();
             put(with(seen, seen.heartbeat(), seen.stalledMillis(), logins), known.age());
         }
@@ -118,7 +118,7 @@ final class EvidenceBuilder {
      * time.
      */
     EvidenceBuilder dry(String node, long stalledMillis) {
-        for (Sighting known : List.copyOf(known(node).values())) {
+        for (AgedObservation known : List.copyOf(known(node).values())) {
             put(with(known.seen(), known.seen().heartbeat(), stalledMillis), known.age());
         }
         return this;
@@ -129,20 +129,20 @@ final class EvidenceBuilder {
      * value if it is null.
      */
     EvidenceBuilder dry(String node, String vantage, @Nullable Long stalledMillis) {
-        Sighting known = known(node).get(vantage);
+        AgedObservation known = known(node).get(vantage);
         if (known == null) {
             throw new IllegalStateException(vantage + " has not seen " + node);
         }
         return put(with(known.seen(), known.seen().heartbeat(), stalledMillis), known.age());
     }
 
-    private Map<String, Sighting> known(String node) {
+    private Map<String, AgedObservation> known(String node) {
         return byNode.getOrDefault(node, Map.of());
     }
 
     EvidenceBuilder put(NodeObserved seen, Duration age) {
         byNode.computeIfAbsent(seen.node(), n -> new TreeMap<>())
-                .put(seen.vantage(), new Sighting(seen, age));
+                .put(seen.vantage(), new AgedObservation(seen, age));
         return this;
     }
 
@@ -152,7 +152,7 @@ final class EvidenceBuilder {
     }
 
     Evidence evidence() {
-        Map<String, Map<String, Sighting>> copy = new TreeMap<>();
+        Map<String, Map<String, AgedObservation>> copy = new TreeMap<>();
         byNode.forEach((node, of) -> copy.put(node, Map.copyOf(of)));
         return new Evidence(copy);
     }

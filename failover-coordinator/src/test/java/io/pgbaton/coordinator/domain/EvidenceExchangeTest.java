@@ -61,7 +61,7 @@ class EvidenceExchangeTest {
             @ForAll @LongRange(max = 500) long back,
             @ForAll @LongRange(max = 5000) long onTheWay) {
         // Given
-        EvidenceBook other = new EvidenceBook();
+        LatestObservations other = new LatestObservations();
         other.exchanged("a", WALL.plusMillis(there + apart), nanos(0), nanos(there + back));
 
         // When

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link Sighting}, one vantage's newest observation of one node. */
+/** Tests {@link AgedObservation}, one vantage's newest observation of one node. */
 class EvidenceSightingTest {
 
     private final TwoClocks clocks = new TwoClocks();
@@ -46,8 +46,9 @@ class EvidenceSightingTest {
                 new EvidenceBuilder().refused("pg1", 9, 700, "a").answered("pg1", "b").evidence();
 
         // When, Then
-        assertThat(TwoClocks.of(evidence, "a", "pg1").missing()).isEqualTo(Duration.ofMillis(700));
-        assertThat(TwoClocks.of(evidence, "b", "pg1").missing()).isZero();
+        assertThat(TwoClocks.of(evidence, "a", "pg1").missedFor())
+                .isEqualTo(Duration.ofMillis(700));
+        assertThat(TwoClocks.of(evidence, "b", "pg1").missedFor()).isZero();
     }
 
     /** An observation that is exactly as old as the cutoff counts as made after it. */
@@ -69,10 +70,11 @@ class EvidenceSightingTest {
         Duration age = TwoClocks.of(silent, "a", "pg1").age();
 
         // When
-        Sighting since = TwoClocks.of(silent.servedSince("pg1", age.plusMillis(700)), "a", "pg1");
+        AgedObservation since =
+                TwoClocks.of(silent.servedSince("pg1", age.plusMillis(700)), "a", "pg1");
 
         // Then
-        assertThat(since.missing()).isEqualTo(Duration.ofMillis(700));
+        assertThat(since.missedFor()).isEqualTo(Duration.ofMillis(700));
         assertThat(since.seen().outcomeAgeMillis()).isEqualTo(700);
         assertThat(since.seen().outcomeSince()).isEqualTo(since.seen().at().minusMillis(700));
         assertThat(since.age()).isEqualTo(age);

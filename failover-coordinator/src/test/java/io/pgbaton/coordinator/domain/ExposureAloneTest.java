@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExposureAloneTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
-    private final DurabilityRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
-    private final Exposure exposure = new Exposure();
+    private final QuorumRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
+    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
     private final EvidenceBuilder seen =
             new EvidenceBuilder().refused("pg1", 2, 100, "a", "b").cutOff("pg2", "pg3");
 
@@ -83,7 +83,7 @@ class ExposureAloneTest {
     }
 
     private Optional<CandidateChoice.Outcome.Refused> veto() {
-        exposure.saw(
+        exposure.recordPrimaryPosition(
                 Fixtures.topology(none),
                 new EvidenceBuilder().state("pg1", NodeStates.primary("0/10"), "c").evidence());
         return exposure.veto(spec, List.of(none), seen.evidence(), new Verdict.Dead(), "pg1");

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
@@ -20,34 +20,43 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExposureBoundsTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
-    private final DurabilityRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
+    private final QuorumRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
     private final Topology topology = Fixtures.topology(none);
-    private final Exposure exposure = new Exposure();
+    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
 
     /** {@code failover.maxLagBytes} is 1 MiB in the fixtures' cluster file. */
     @ParameterizedTest
     @CsvSource({"0/3100000, true", "0/3100001, false"})
     void shouldAllowExactlyTheLagThatTheClusterFileAllows(String written, boolean allowed) {
         // Given
-        exposure.saw(
+        exposure.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder().state("pg1", NodeStates.primary(written), "a").evidence());
 
         // When, Then
-        assertThat(allows(new EvidenceBuilder().state("pg2", NodeStates.alone("0/3000000"), "a")))
+        assertThat(
+                        allows(
+                                new EvidenceBuilder()
+                                        .state(
+                                                "pg2",
+                                                NodeStates.disconnectedStandby("0/3000000"),
+                                                "a")))
                 .isEqualTo(allowed);
     }
 
     @Test
     void shouldRememberWhatWasSeenLastInTheEpoch() {
         // Given
-        exposure.saw(
+        exposure.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder().state("pg1", NodeStates.primary("0/10"), "a").evidence());
-        exposure.saw(topology, new EvidenceBuilder().evidence());
+        exposure.recordPrimaryPosition(topology, new EvidenceBuilder().evidence());
 
         // When, Then
-        assertThat(allows(new EvidenceBuilder().state("pg2", NodeStates.alone("0/10"), "a")))
+        assertThat(
+                        allows(
+                                new EvidenceBuilder()
+                                        .state("pg2", NodeStates.disconnectedStandby("0/10"), "a")))
                 .isTrue();
     }
 
@@ -55,17 +64,21 @@ class ExposureBoundsTest {
     void shouldIgnoreThePositionOfAPrimaryThatRunsAsAStandby() {
         // Given
         NodeState standby = state(true, "0/10", null, null);
-        exposure.saw(topology, new EvidenceBuilder().state("pg1", standby, "a").evidence());
+        exposure.recordPrimaryPosition(
+                topology, new EvidenceBuilder().state("pg1", standby, "a").evidence());
 
         // When, Then
-        assertThat(allows(new EvidenceBuilder().state("pg2", NodeStates.alone("0/10"), "a")))
+        assertThat(
+                        allows(
+                                new EvidenceBuilder()
+                                        .state("pg2", NodeStates.disconnectedStandby("0/10"), "a")))
                 .isFalse();
     }
 
     @Test
     void shouldCountWhatAStandbyHasReplayedFromAnArchive() {
         // Given
-        exposure.saw(
+        exposure.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder()
                         .state("pg1", NodeStates.primary("0/3200000"), "a")
@@ -81,7 +94,7 @@ class ExposureBoundsTest {
     @Test
     void shouldCountNeitherThePrimaryNorOtherNonStandbys() {
         // Given
-        exposure.saw(
+        exposure.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder()
                         .state("pg1", NodeStates.primary("0/3200000"), "a")

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.coordinator.domain.finding.Findings;
-import io.pgbaton.coordinator.domain.finding.Parts;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
@@ -106,8 +106,8 @@ class FindingsPropertyTest {
             return seen.evidence();
         }
 
-        Parts parts() {
-            return new Parts(
+        ComponentStatus parts() {
+            return new ComponentStatus(
                     Map.of(),
                     coordinators,
                     3,
@@ -129,7 +129,7 @@ class FindingsPropertyTest {
          * reported instead of some findings.
          */
         boolean serves() {
-            return Judge.judge(spec(), topology(), evidence()).verdict().serves();
+            return Judge.judge(spec(), topology(), evidence()).verdict().servesClients();
         }
 
         List<Finding> findings() {

@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.Outlook;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.coordinator.domain.finding.Findings;
 import io.pgbaton.coordinator.domain.finding.Forecast;
-import io.pgbaton.coordinator.domain.finding.Parts;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
@@ -32,7 +32,7 @@ class FindingsTest {
         seen.refused("pg2", 9, 9000, ALL).silent("pg3", 9000, ALL);
 
         // When
-        Finding found = only(Kind.NO_WRITES, Parts.UNKNOWN);
+        Finding found = only(Kind.NO_WRITES, ComponentStatus.UNKNOWN);
 
         // Then
         assertThat(found.critical()).isTrue();
@@ -54,7 +54,7 @@ class FindingsTest {
         }
 
         // When
-        Finding found = only(Kind.NO_WRITES, Parts.UNKNOWN, "pg2", "pg3");
+        Finding found = only(Kind.NO_WRITES, ComponentStatus.UNKNOWN, "pg2", "pg3");
 
         // Then
         assertThat(found.text()).isEqualTo("writes are failing: pg1 responds, but wraparound");
@@ -79,7 +79,7 @@ class FindingsTest {
         }
 
         // When
-        List<Finding> found = findings(Parts.UNKNOWN, Set.of("pg2", "pg3"));
+        List<Finding> found = findings(ComponentStatus.UNKNOWN, Set.of("pg2", "pg3"));
 
         // Then
         assertThat(found)
@@ -99,7 +99,7 @@ class FindingsTest {
         seen.outcome("pg1", ProbeOutcome.REJECTED, 9, 9000, ALL).streaming("pg2", "pg3");
 
         // When
-        Finding found = only(Kind.WRITES_UNPROVEN, Parts.UNKNOWN, "pg2", "pg3");
+        Finding found = only(Kind.WRITES_UNPROVEN, ComponentStatus.UNKNOWN, "pg2", "pg3");
 
         // Then
         assertThat(found.text())
@@ -116,11 +116,11 @@ class FindingsTest {
         // Given
         seen.answered("pg1", ALL).state("pg2", EvidenceBuilder.late(50), ALL).streaming("pg3");
         seen.heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, ALL);
-        Finding late = only(Kind.STANDBY_BEHIND, Parts.UNKNOWN, "pg2", "pg3");
+        Finding late = only(Kind.STANDBY_BEHIND, ComponentStatus.UNKNOWN, "pg2", "pg3");
 
         // When
         seen.heartbeats("pg1", HeartbeatOutcome.READ_ONLY, 9000, ALL);
-        List<Finding> found = findings(Parts.UNKNOWN, Set.of("pg2", "pg3"));
+        List<Finding> found = findings(ComponentStatus.UNKNOWN, Set.of("pg2", "pg3"));
 
         // Then
         assertThat(late.subject()).isEqualTo("pg2");
@@ -134,7 +134,7 @@ class FindingsTest {
         seen.refused("pg1", 9, 9000, ALL).cutOff("pg2", "pg3");
 
         // When
-        List<Finding> found = findings(Parts.UNKNOWN, Set.of());
+        List<Finding> found = findings(ComponentStatus.UNKNOWN, Set.of());
 
         // Then
         assertThat(found).extracting(Finding::kind).doesNotContain(Kind.NO_WRITES);
@@ -144,8 +144,8 @@ class FindingsTest {
     void shouldReportThatNoFailoverCanStartIfTooFewMonitorsAreLeft() {
         // Given
         seen.answered("pg1", "a").heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, "a");
-        Parts parts =
-                new Parts(
+        ComponentStatus parts =
+                new ComponentStatus(
                         Map.of("b", "10.0.0.8:8081"),
                         3,
                         3,
@@ -183,7 +183,7 @@ class FindingsTest {
         seen.heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, "a", "b").streaming("pg2", "pg3");
 
         // When
-        Finding found = only(Kind.NODE_NOT_SEEN, Parts.UNKNOWN, "pg2", "pg3");
+        Finding found = only(Kind.NODE_NOT_SEEN, ComponentStatus.UNKNOWN, "pg2", "pg3");
 
         // Then
         assertThat(found.subject()).isEqualTo("pg1");
@@ -195,8 +195,8 @@ class FindingsTest {
     void shouldNotCountAnEtcdLearnerTowardTheQuorum() {
         // Given
         seen.answered("pg1", ALL).streaming("pg2", "pg3");
-        Parts twoVotersAndALearner =
-                new Parts(
+        ComponentStatus twoVotersAndALearner =
+                new ComponentStatus(
                         Map.of(),
                         3,
                         3,
@@ -211,7 +211,7 @@ class FindingsTest {
                         Map.of());
 
         // When
-        Outlook outlook =
+        FailureForecast outlook =
                 new Forecast(
                                 Fixtures.spec(3),
                                 Fixtures.topology(3, 1),
@@ -224,11 +224,11 @@ class FindingsTest {
         assertThat(outlook.losses())
                 .filteredOn(loss -> loss.part().contains("etcd"))
                 .singleElement()
-                .extracting(Outlook.Loss::then)
+                .extracting(FailureForecast.Loss::then)
                 .isEqualTo("automatic failover is no longer possible");
     }
 
-    private Finding only(Kind kind, Parts parts, String... following) {
+    private Finding only(Kind kind, ComponentStatus parts, String... following) {
         List<Finding> found =
                 findings(parts, Set.of(following)).stream()
                         .filter(finding -> finding.kind() == kind)
@@ -237,7 +237,7 @@ class FindingsTest {
         return found.getFirst();
     }
 
-    private List<Finding> findings(Parts parts, Set<String> following) {
+    private List<Finding> findings(ComponentStatus parts, Set<String> following) {
         Evidence evidence = seen.evidence();
         return Findings.of(
                 Fixtures.spec(3),

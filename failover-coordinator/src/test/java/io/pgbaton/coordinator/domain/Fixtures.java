@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
@@ -109,8 +109,8 @@ final class Fixtures {
                 spec.pools());
     }
 
-    static DurabilityRule rule(int epoch, String primary, int n, String... voters) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voters)), n);
+    static QuorumRule rule(int epoch, String primary, int n, String... voters) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voters)), n);
     }
 
     /** Returns a topology of epoch 3 with {@code ANY n} of all standbys. */
@@ -120,7 +120,7 @@ final class Fixtures {
         return topology(rule(3, "pg1", n, voters.toArray(String[]::new)));
     }
 
-    static Topology topology(DurabilityRule rule) {
+    static Topology topology(QuorumRule rule) {
         return new Topology(rule.epoch(), rule.primary(), rule, null, 1, NOW, "adopted");
     }
 }

@@ -3,14 +3,14 @@ package io.pgbaton.coordinator.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
@@ -27,16 +27,16 @@ import org.junit.jupiter.api.Test;
 class ForceChecksTest {
 
     private final Topology topology = Fixtures.topology(3, 1);
-    private final List<DurabilityRule> rules = new ArrayList<>(topology.rules());
+    private final List<QuorumRule> rules = new ArrayList<>(topology.rules());
     private final EvidenceBuilder seen =
             new EvidenceBuilder()
                     .refused("pg1", 9, 5000, "a", "b", "c")
-                    .state("pg2", NodeStates.alone("0/3000000"), "a")
-                    .state("pg3", NodeStates.alone("0/3000000"), "a");
+                    .state("pg2", NodeStates.disconnectedStandby("0/3000000"), "a")
+                    .state("pg3", NodeStates.disconnectedStandby("0/3000000"), "a");
     private @Nullable Hold hold;
     private @Nullable Journal open;
-    private FailoverRequest order =
-            FailoverRequest.look("1", "ann", "it burns", null, false, Fixtures.NOW);
+    private ForcedFailoverRequest order =
+            ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, false, Fixtures.NOW);
 
     /**
      * In a dry run the operator has not accepted anything yet, so the check "accepted" is absent.
@@ -47,7 +47,7 @@ class ForceChecksTest {
         FailoverReport report = report();
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.checks())
                 .extracting(Check::name)
                 .containsExactly("primary", "hold", "journal", "candidate", "voters");
@@ -65,10 +65,10 @@ class ForceChecksTest {
     void shouldReportWhoAcceptedTheMissingVoters() {
         // Given
         seen.silent("pg3", 5000, "a");
-        order = order.accepting("2", List.of("pg3"), Fixtures.NOW);
+        order = order.confirm("2", List.of("pg3"), Fixtures.NOW);
 
         // When, Then
-        assertThat(report().objections()).isEmpty();
+        assertThat(report().failedChecks()).isEmpty();
         assertThat(detail("voters"))
                 .isEqualTo(
                         "proceeding without pg3, which may have the only copy of acknowledged commits");
@@ -81,7 +81,7 @@ class ForceChecksTest {
     void shouldReportWhoDeclaredASilentPrimaryDown() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c").silent("pg3", 5000, "a");
-        order = FailoverRequest.look("1", "ann", "it burns", null, true, Fixtures.NOW);
+        order = ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, true, Fixtures.NOW);
 
         // When, Then
         assertThat(detail("down pg1"))
@@ -95,7 +95,8 @@ class ForceChecksTest {
     @Test
     void shouldNotCheckWhetherAStandbyIsDown() {
         // Given
-        seen.state("pg1", NodeStates.alone("0/3000000"), "a").silent("pg3", 5000, "a");
+        seen.state("pg1", NodeStates.disconnectedStandby("0/3000000"), "a")
+                .silent("pg3", 5000, "a");
 
         // When, Then
         assertThat(detail("down pg1")).isEqualTo("is a standby");
@@ -117,13 +118,13 @@ class ForceChecksTest {
 
         // When, Then
         assertThat(detail("journal")).isEqualTo("epoch 4 is in phase REVOKING and continues");
-        assertThat(report().objections()).isEmpty();
+        assertThat(report().failedChecks()).isEmpty();
     }
 
     @Test
     void shouldAbandonAnEpochThatReadoptsTheOldPrimary() {
         // Given
-        open = begun().in(RecoveryPhase.READOPTING);
+        open = begun().withPhase(RecoveryPhase.READOPTING);
 
         // When, Then
         assertThat(detail("journal"))
@@ -156,15 +157,15 @@ class ForceChecksTest {
         open = begun();
 
         // When, Then
-        assertThat(report().objections()).extracting(Check::name).containsExactly("primary");
+        assertThat(report().failedChecks()).extracting(Check::name).containsExactly("primary");
         assertThat(detail("primary")).doesNotContain("switchover");
     }
 
     @Test
     void shouldReportWhyTheRequestedNodeIsIneligible() {
         // Given
-        seen.state("pg3", NodeStates.alone("0/3000001"), "a");
-        order = FailoverRequest.look("1", "ann", "it burns", "pg2", false, Fixtures.NOW);
+        seen.state("pg3", NodeStates.disconnectedStandby("0/3000001"), "a");
+        order = ForcedFailoverRequest.dryRun("1", "ann", "it burns", "pg2", false, Fixtures.NOW);
 
         // When, Then
         assertThat(detail("candidate")).isEqualTo("pg2 is behind pg3: 0/3000000 < 0/3000001");
@@ -178,7 +179,7 @@ class ForceChecksTest {
     @Test
     void shouldCompareWithANonVoterOnlyIfAVoterIsMissing() {
         // Given
-        seen.state("pg4", NodeStates.alone("0/9000000"), "a");
+        seen.state("pg4", NodeStates.disconnectedStandby("0/9000000"), "a");
 
         // Then
         assertThat(report().to()).isEqualTo("pg2");
@@ -216,9 +217,9 @@ class ForceChecksTest {
     }
 
     private Journal chosen(String node) {
-        DurabilityRule rule = Fixtures.rule(4, node, 1, "pg2", "pg3");
+        QuorumRule rule = Fixtures.rule(4, node, 1, "pg2", "pg3");
         rules.add(rule);
-        return begun().choosing(
+        return begun().withCandidate(
                         new Journal.Candidate(node, rule, new Fork(1, new Lsn(9), new Lsn(9))),
                         Map.of());
     }

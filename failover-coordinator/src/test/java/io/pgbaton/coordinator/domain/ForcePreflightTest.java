@@ -2,14 +2,14 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -30,12 +30,12 @@ class ForcePreflightTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
     private final Topology topology = Fixtures.topology(3, 1);
-    private final List<DurabilityRule> rules = new ArrayList<>(topology.rules());
+    private final List<QuorumRule> rules = new ArrayList<>(topology.rules());
     private final Map<String, LastAnswer> last = new HashMap<>();
     private final EvidenceBuilder seen =
             new EvidenceBuilder()
                     .refused("pg1", 9, 5000, "a", "b", "c")
-                    .state("pg2", NodeStates.alone("0/3000000"), "a", "b", "c")
+                    .state("pg2", NodeStates.disconnectedStandby("0/3000000"), "a", "b", "c")
                     .silent("pg3", 5000, "a", "b", "c");
     private @Nullable Hold hold;
     private @Nullable Journal open;
@@ -46,13 +46,13 @@ class ForcePreflightTest {
     void shouldReportTheMissingVotersAndThatTheDataLossIsUnknown() {
         // Given
         last.put("pg1", answered(NodeStates.primary("0/3000100"), 12));
-        last.put("pg3", answered(NodeStates.alone("0/3000080"), 45));
+        last.put("pg3", answered(NodeStates.disconnectedStandby("0/3000080"), 45));
 
         // When
         FailoverReport report = report(null);
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.to()).isEqualTo("pg2");
         assertThat(report.missing()).containsExactly("pg3");
         assertThat(report.seenBytes()).isEqualTo(0x100);
@@ -67,14 +67,14 @@ class ForcePreflightTest {
     @Test
     void shouldReportNoDataLossIfEnoughVotersAreReachable() {
         // Given
-        seen.state("pg3", NodeStates.alone("0/3000080"), "a", "b", "c");
+        seen.state("pg3", NodeStates.disconnectedStandby("0/3000080"), "a", "b", "c");
         accepted = List.of();
 
         // When
         FailoverReport report = report(null);
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.to()).isEqualTo("pg3");
         assertThat(report.missing()).isEmpty();
         assertThat(report.mostBytes()).isZero();
@@ -123,17 +123,17 @@ class ForcePreflightTest {
         fenced = true;
 
         // Then
-        assertThat(report(null).objections()).isEmpty();
+        assertThat(report(null).failedChecks()).isEmpty();
     }
 
     @Test
     void shouldNotRequireThePrimaryToBeDownIfEnoughVotersAreReachable() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c")
-                .state("pg3", NodeStates.alone("0/3000000"), "a", "b", "c");
+                .state("pg3", NodeStates.disconnectedStandby("0/3000000"), "a", "b", "c");
 
         // Then
-        assertThat(report(null).objections()).isEmpty();
+        assertThat(report(null).failedChecks()).isEmpty();
     }
 
     @Test
@@ -148,14 +148,14 @@ class ForcePreflightTest {
     @Test
     void shouldRefuseTheRequestedNodeIfAnotherHasMoreWal() {
         // Given
-        seen.state("pg3", NodeStates.alone("0/3000080"), "a", "b", "c");
+        seen.state("pg3", NodeStates.disconnectedStandby("0/3000080"), "a", "b", "c");
 
         // When
         FailoverReport report = report("pg2");
 
         // Then
         assertThat(report.to()).isNull();
-        assertThat(report.objections())
+        assertThat(report.failedChecks())
                 .extracting(Check::detail)
                 .containsExactly("pg2 is behind pg3: 0/3000000 < 0/3000080");
     }
@@ -172,7 +172,7 @@ class ForcePreflightTest {
         hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "failed over", Fixtures.NOW, null);
 
         // Then
-        assertThat(report(null).objections()).isEmpty();
+        assertThat(report(null).failedChecks()).isEmpty();
     }
 
     @Test
@@ -189,7 +189,7 @@ class ForcePreflightTest {
         // Given
         open = chosen("pg2");
         seen.silent("pg2", 5000, "a", "b", "c")
-                .state("pg3", NodeStates.alone("0/3000080"), "a", "b", "c");
+                .state("pg3", NodeStates.disconnectedStandby("0/3000080"), "a", "b", "c");
         accepted = List.of("pg2");
 
         // Then
@@ -200,7 +200,7 @@ class ForcePreflightTest {
         FailoverReport report = report(null);
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.to()).isEqualTo("pg3");
         assertThat(report.missing()).containsExactly("pg2");
     }
@@ -216,7 +216,7 @@ class ForcePreflightTest {
     }
 
     private String objection(String check) {
-        return report(null).objections().stream()
+        return report(null).failedChecks().stream()
                 .filter(c -> c.name().equals(check))
                 .map(Check::detail)
                 .findFirst()
@@ -225,9 +225,9 @@ class ForcePreflightTest {
 
     private FailoverReport report(@Nullable String to) {
         Evidence evidence = seen.evidence();
-        FailoverRequest order =
-                FailoverRequest.look("1", "ann", "it burns", to, fenced, Fixtures.NOW)
-                        .accepting("2", accepted, Fixtures.NOW);
+        ForcedFailoverRequest order =
+                ForcedFailoverRequest.dryRun("1", "ann", "it burns", to, fenced, Fixtures.NOW)
+                        .confirm("2", accepted, Fixtures.NOW);
         return new ForcePreflight(
                         spec,
                         topology,
@@ -241,10 +241,10 @@ class ForcePreflightTest {
     }
 
     private Journal chosen(String node) {
-        DurabilityRule rule = Fixtures.rule(4, node, 1, "pg3");
+        QuorumRule rule = Fixtures.rule(4, node, 1, "pg3");
         rules.add(rule);
         return begun(Journal.Kind.FAILOVER)
-                .choosing(
+                .withCandidate(
                         new Journal.Candidate(node, rule, new Fork(1, new Lsn(9), new Lsn(9))),
                         Map.of());
     }

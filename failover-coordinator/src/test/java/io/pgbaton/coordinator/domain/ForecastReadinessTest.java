@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.finding.Forecast.Succession;
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.LoginAttempt;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,21 +21,23 @@ class ForecastReadinessTest {
         Readiness readiness =
                 new Readiness(
                         List.of(
-                                Defect.unfit("pg3", "a login fails"),
-                                Defect.weak("pg2", "a setting differs")));
+                                ReadinessFinding.unfit("pg3", "a login fails"),
+                                ReadinessFinding.weak("pg2", "a setting differs")));
 
         // Then
-        assertThat(Forecast.qualified(EITHER, readiness, ReplicationLogins.NONE))
+        assertThat(Forecast.adjustForReadiness(EITHER, readiness, ReplicationLogins.NONE))
                 .isEqualTo(new Succession.AtRisk(List.of("pg3")));
     }
 
     @Test
     void shouldIgnoreWhatOnlyThePrimaryLacks() {
         // Given
-        Readiness readiness = new Readiness(List.of(Defect.unfit("pg1", "a login fails")));
+        Readiness readiness =
+                new Readiness(List.of(ReadinessFinding.unfit("pg1", "a login fails")));
 
         // Then
-        assertThat(Forecast.qualified(EITHER, readiness, ReplicationLogins.NONE)).isEqualTo(EITHER);
+        assertThat(Forecast.adjustForReadiness(EITHER, readiness, ReplicationLogins.NONE))
+                .isEqualTo(EITHER);
     }
 
     @Test
@@ -48,7 +50,7 @@ class ForecastReadinessTest {
                                         "pg2", "pg3", LoginAttempt.Result.UNTESTED, "no dblink")));
 
         // Then
-        assertThat(Forecast.qualified(EITHER, Readiness.GOOD, logins))
+        assertThat(Forecast.adjustForReadiness(EITHER, Readiness.GOOD, logins))
                 .isEqualTo(new Succession.Untested(List.of("pg2", "pg3"), "no dblink"));
     }
 }

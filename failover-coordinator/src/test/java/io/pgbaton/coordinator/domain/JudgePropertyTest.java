@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeObserved;
@@ -126,7 +126,7 @@ class JudgePropertyTest {
         IntStream.range(0, situation.voters.size())
                 .filter(i -> situation.voters.get(i) != Voter.CUT_OFF)
                 .forEach(i -> notCutOff.add("pg" + (i + 2)));
-        for (DurabilityRule rule : situation.topology().rules()) {
+        for (QuorumRule rule : situation.topology().rules()) {
             if (rule.acknowledgedBy(notCutOff)) {
                 assertThat(convicted).isFalse();
             }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.HeartbeatOutcome;
@@ -237,17 +237,17 @@ class JudgeTest {
         if (judgement.redial()) {
             told += "; redial";
         }
-        if (judgement.proven()) {
+        if (judgement.deadButUnconfirmed()) {
             told += "; proven";
         }
-        return judgement.unread().isEmpty()
+        return judgement.unreadableVoters().isEmpty()
                 ? told
-                : told + "; unread: " + new TreeSet<>(judgement.unread());
+                : told + "; unread: " + new TreeSet<>(judgement.unreadableVoters());
     }
 
     /** Returns a topology with these rules, in which the primary is on timeline 2. */
     private static Topology topology(@Nullable String rules) {
-        List<DurabilityRule> all =
+        List<QuorumRule> all =
                 Arrays.stream((rules == null ? "1 of pg2 pg3" : rules).split("; "))
                         .map(JudgeTest::rule)
                         .toList();
@@ -257,7 +257,7 @@ class JudgeTest {
         return all.size() > 1 ? sealed.withPending(all.getLast()) : sealed;
     }
 
-    private static DurabilityRule rule(String text) {
+    private static QuorumRule rule(String text) {
         String[] words = text.split(" ");
         return Fixtures.rule(
                 3, "pg1", Integer.parseInt(words[0]), Arrays.copyOfRange(words, 2, words.length));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.WalPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +24,10 @@ class LineageTest {
     private static final TimelineHistory ONE = new TimelineHistory(1, List.of());
     private static final TimelineHistory TWO =
             new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, new Lsn(1050))));
-    private static final Line SHARED = new Line(List.of(FIRST, SECOND), TWO, new Lsn(1000));
-    private static final Line OWN = new Line(List.of(FIRST, SECOND), TWO, new Lsn(2000));
+    private static final WalHistory SHARED =
+            new WalHistory(List.of(FIRST, SECOND), TWO, new Lsn(1000));
+    private static final WalHistory OWN =
+            new WalHistory(List.of(FIRST, SECOND), TWO, new Lsn(2000));
 
     private final Lineage lineage = new Lineage(SHARED, OWN);
 
@@ -34,10 +36,10 @@ class LineageTest {
     @CsvSource({"1000, true", "1001, false", "1050, false"})
     void shouldContainAStandbyOnTheOldTimelineOnlyUpToTheFork(long end, boolean holds) {
         // Given
-        Position log = new Position(FIRST, ONE, new Lsn(end));
+        WalPosition log = new WalPosition(FIRST, ONE, new Lsn(end));
 
         // When
-        boolean held = lineage.holds(log);
+        boolean held = lineage.contains(log);
 
         // Then
         assertThat(held).isEqualTo(holds);
@@ -46,12 +48,13 @@ class LineageTest {
 
     @ParameterizedTest
     @CsvSource({"1500, true, true", "2000, true, true", "2001, false, false"})
-    void shouldContainAFollowerUpToWhatTheCandidateHasFlushed(long end, boolean holds, boolean covers) {
+    void shouldContainAFollowerUpToWhatTheCandidateHasFlushed(
+            long end, boolean holds, boolean covers) {
         // Given
-        Position log = new Position(SECOND, TWO, new Lsn(end));
+        WalPosition log = new WalPosition(SECOND, TWO, new Lsn(end));
 
         // When
-        boolean held = lineage.holds(log);
+        boolean held = lineage.contains(log);
 
         // Then
         assertThat(held).isEqualTo(holds);
@@ -65,10 +68,10 @@ class LineageTest {
     @Test
     void shouldNotContainATimelineSwitchWithoutAMarker() {
         // Given
-        Position log = new Position(FIRST, TWO, new Lsn(1080));
+        WalPosition log = new WalPosition(FIRST, TWO, new Lsn(1080));
 
         // When
-        boolean held = lineage.holds(log);
+        boolean held = lineage.contains(log);
 
         // Then
         assertThat(held).isFalse();
@@ -82,13 +85,13 @@ class LineageTest {
     @Test
     void shouldNotJudgeAFollowersWalByTheForkAlone() {
         // Given
-        Position log = new Position(SECOND, TWO, new Lsn(1500));
+        WalPosition log = new WalPosition(SECOND, TWO, new Lsn(1500));
 
         // When
         Lineage fork = Lineage.of(SHARED);
 
         // Then
-        assertThat(fork.holds(log)).isFalse();
+        assertThat(fork.contains(log)).isFalse();
         assertThat(fork.covers(log)).isFalse();
     }
 }

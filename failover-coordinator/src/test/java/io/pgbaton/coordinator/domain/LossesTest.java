@@ -24,7 +24,7 @@ class LossesTest {
     @Test
     void shouldReportEachNodesRoleInTheFailover() {
         // Given
-        seen.state("pg2", NodeStates.alone("0/20"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/20"), "a");
         last.put("pg1", new LastAnswer(NodeStates.primary("0/30"), Duration.ofMillis(2_999)));
 
         // When
@@ -49,34 +49,36 @@ class LossesTest {
     @CsvSource({"0/30, 16", "0/20, 0", "0/10, 0"})
     void shouldCountWhatWasSeenPastTheCandidate(String end, long bytes) {
         // Given
-        seen.state("pg2", NodeStates.alone("0/20"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/20"), "a");
         last.put("pg1", new LastAnswer(NodeStates.primary(end), Duration.ofSeconds(9)));
 
         // When, Then
-        assertThat(losses().seenPast("pg2")).isEqualTo(bytes);
+        assertThat(losses().bytesSeenPastCandidate("pg2")).isEqualTo(bytes);
     }
 
     @Test
     void shouldReportUnobservedPositionsAsUnknown() {
         // Given
-        seen.state("pg2", NodeStates.alone("0/20"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/20"), "a");
 
         // When, Then
-        assertThat(losses().seenPast("pg2")).isNull();
-        assertThat(losses().seenPast("pg3")).isNull();
-        assertThat(losses().seenPast(null)).isNull();
+        assertThat(losses().bytesSeenPastCandidate("pg2")).isNull();
+        assertThat(losses().bytesSeenPastCandidate("pg3")).isNull();
+        assertThat(losses().bytesSeenPastCandidate(null)).isNull();
     }
 
     /** A node's current position takes precedence over one that it reported earlier. */
     @Test
     void shouldUseANodesNewestReport() {
         // Given
-        seen.state("pg2", NodeStates.alone("0/20"), "a")
-                .state("pg3", NodeStates.alone("0/28"), "a");
-        last.put("pg3", new LastAnswer(NodeStates.alone("0/90"), Duration.ofSeconds(9)));
+        seen.state("pg2", NodeStates.disconnectedStandby("0/20"), "a")
+                .state("pg3", NodeStates.disconnectedStandby("0/28"), "a");
+        last.put(
+                "pg3",
+                new LastAnswer(NodeStates.disconnectedStandby("0/90"), Duration.ofSeconds(9)));
 
         // When, Then
-        assertThat(losses().seenPast("pg2")).isEqualTo(8);
+        assertThat(losses().bytesSeenPastCandidate("pg2")).isEqualTo(8);
     }
 
     @Test

@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.events.NodeState;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class NextEpochOptionTest {
 
-    private static final DurabilityRule RULE = Fixtures.rule(4, "pg2", 1, "pg3");
+    private static final QuorumRule RULE = Fixtures.rule(4, "pg2", 1, "pg3");
 
     private final EvidenceBuilder seen = new EvidenceBuilder();
 
@@ -110,7 +110,7 @@ class NextEpochOptionTest {
     @Test
     void shouldReturnToTheOldPrimaryIfNoStandbyFollowsTheCandidate() {
         // Given
-        DurabilityRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
+        QuorumRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c").cutOff("pg3", "pg4");
         Optional<String> withoutOldPrimary = back(rule, RecoveryPhase.SEALING);
 
@@ -133,7 +133,7 @@ class NextEpochOptionTest {
     @Test
     void shouldNotDemoteACandidateThatAStandbyMayFollow() {
         // Given
-        DurabilityRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
+        QuorumRule rule = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
         seen.state("pg2", onTheNewTimeline(false), "a", "b", "c").answered("pg1", "a", "b", "c");
         seen.cutOff("pg3");
         Optional<String> unheard = back(rule, RecoveryPhase.SEALING);
@@ -164,7 +164,8 @@ class NextEpochOptionTest {
     void shouldNotAbandonAForcedFailover() {
         // Given
         seen.cutOff("pg3");
-        Journal ordered = begun().with(new Journal.Step(Journal.ORDERED, Fixtures.NOW, 0, "ada"));
+        Journal ordered =
+                begun().withStep(new Journal.Step(Journal.FORCED_STEP, Fixtures.NOW, 0, "ada"));
 
         // Then
         assertThat(of(ordered, RULE, RecoveryPhase.SEALING)).isEmpty();
@@ -188,11 +189,11 @@ class NextEpochOptionTest {
         assertThat(way).isEmpty();
     }
 
-    private Optional<String> of(DurabilityRule rule, RecoveryPhase phase) {
+    private Optional<String> of(QuorumRule rule, RecoveryPhase phase) {
         return of(begun(), rule, phase);
     }
 
-    private Optional<String> of(Journal begun, DurabilityRule rule, RecoveryPhase phase) {
+    private Optional<String> of(Journal begun, QuorumRule rule, RecoveryPhase phase) {
         return NextEpochOption.of(
                 Fixtures.spec(4),
                 Fixtures.topology(4, 1),
@@ -201,26 +202,26 @@ class NextEpochOptionTest {
                 seen.evidence());
     }
 
-    private Optional<String> back(DurabilityRule rule, RecoveryPhase phase) {
-        return NextEpochOption.back(
+    private Optional<String> back(QuorumRule rule, RecoveryPhase phase) {
+        return NextEpochOption.rollBackToOldPrimary(
                 Fixtures.spec(4),
                 Fixtures.topology(4, 1),
                 List.of(record(rule)),
-                open(begun(Journal.Kind.SWITCHOVER).in(RecoveryPhase.REVOKING), rule, phase),
+                open(begun(Journal.Kind.SWITCHOVER).withPhase(RecoveryPhase.REVOKING), rule, phase),
                 seen.evidence());
     }
 
-    private static EpochRecord record(DurabilityRule rule) {
+    private static EpochRecord record(QuorumRule rule) {
         return new EpochRecord(new Epoch(4), EpochRecord.Outcome.BEGUN, rule, null, List.of());
     }
 
-    private static Journal open(Journal begun, DurabilityRule rule, RecoveryPhase phase) {
+    private static Journal open(Journal begun, QuorumRule rule, RecoveryPhase phase) {
         Journal open =
-                begun.choosing(
+                begun.withCandidate(
                         new Journal.Candidate("pg2", rule, new Fork(1, new Lsn(1000), null)),
                         Map.of());
         while (open.phase() != phase) {
-            open = open.in(RecoveryPhase.values()[open.phase().ordinal() + 1]);
+            open = open.withPhase(RecoveryPhase.values()[open.phase().ordinal() + 1]);
         }
         return open;
     }

@@ -15,7 +15,7 @@ final class NodeStates {
     }
 
     /** Returns a standby without a WAL receiver. */
-    static NodeState alone(String end) {
+    static NodeState disconnectedStandby(String end) {
         return state(true, end, null, List.of(), List.of());
     }
 

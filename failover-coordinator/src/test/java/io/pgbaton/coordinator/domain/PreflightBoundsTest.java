@@ -93,7 +93,7 @@ class PreflightBoundsTest {
         assertThat(objection("pg2")).contains("does not stream");
 
         // When
-        seen.state("pg2", NodeStates.alone("0/10"), "a");
+        seen.state("pg2", NodeStates.disconnectedStandby("0/10"), "a");
 
         // Then
         assertThat(objection("pg2")).contains("does not stream");
@@ -154,7 +154,7 @@ class PreflightBoundsTest {
     }
 
     private String objection(String wanted) {
-        return report(wanted).objections().stream()
+        return report(wanted).failedChecks().stream()
                 .filter(check -> check.name().equals("candidate"))
                 .map(SwitchoverReport.Check::detail)
                 .findFirst()

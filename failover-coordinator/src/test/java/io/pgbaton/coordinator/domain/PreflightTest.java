@@ -9,9 +9,9 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ class PreflightTest {
         SwitchoverReport report = report("pg3");
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.from()).isEqualTo("pg1");
         assertThat(report.to()).isEqualTo("pg3");
     }
@@ -77,7 +77,7 @@ class PreflightTest {
 
         // Then
         assertThat(report.to()).isEqualTo("pg3");
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
     }
 
     @Test
@@ -154,7 +154,7 @@ class PreflightTest {
         hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "failed over", Fixtures.NOW, null);
 
         // When, Then
-        assertThat(report("pg2").objections()).isEmpty();
+        assertThat(report("pg2").failedChecks()).isEmpty();
     }
 
     @Test
@@ -198,7 +198,7 @@ class PreflightTest {
         // When, Then
         assertThat(objection("candidate", "pg2")).contains("rejoin.reclone: ask");
         spec = Fixtures.recloning(spec);
-        assertThat(report("pg2").objections()).isEmpty();
+        assertThat(report("pg2").failedChecks()).isEmpty();
     }
 
     @Test
@@ -210,7 +210,7 @@ class PreflightTest {
         SwitchoverReport report = report("pg2", dead);
 
         // Then
-        assertThat(report.objections())
+        assertThat(report.failedChecks())
                 .extracting(SwitchoverReport.Check::name)
                 .containsExactly("primary");
     }
@@ -248,7 +248,7 @@ class PreflightTest {
         SwitchoverReport report = report("pg2");
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.checks())
                 .filteredOn(check -> check.name().equals("pool rw"))
                 .singleElement()
@@ -261,13 +261,13 @@ class PreflightTest {
     @Test
     void shouldRefuseIfANodeCannotBeReconfigured() {
         // Given
-        readiness = new Readiness(List.of(Defect.stuck("pg1", "stores no setting")));
+        readiness = new Readiness(List.of(ReadinessFinding.stuck("pg1", "stores no setting")));
 
         // Then
         assertThat(objection("settings", "pg2")).isEqualTo("pg1: stores no setting");
 
         // Given
-        readiness = new Readiness(List.of(Defect.stuck("pg3", "stores no setting")));
+        readiness = new Readiness(List.of(ReadinessFinding.stuck("pg3", "stores no setting")));
 
         // Then
         assertThat(objection("voters", "pg2")).contains("pg3=stores no setting");
@@ -277,10 +277,10 @@ class PreflightTest {
     @Test
     void shouldReportAMinorDefectWithoutRefusing() {
         // Given
-        readiness = new Readiness(List.of(Defect.weak("pg3", "keeps WAL")));
+        readiness = new Readiness(List.of(ReadinessFinding.weak("pg3", "keeps WAL")));
 
         // Then
-        assertThat(report("pg3").objections()).isEmpty();
+        assertThat(report("pg3").failedChecks()).isEmpty();
         assertThat(report("pg3").checks())
                 .anyMatch(check -> check.detail().equals("pg3: keeps WAL"));
     }
@@ -297,7 +297,7 @@ class PreflightTest {
         SwitchoverReport report = report("pg3");
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.hasUnknown()).isTrue();
         assertThat(report.checks())
                 .anyMatch(
@@ -309,7 +309,7 @@ class PreflightTest {
     }
 
     private String objection(String name, String wanted) {
-        return report(wanted).objections().stream()
+        return report(wanted).failedChecks().stream()
                 .filter(check -> check.name().equals(name))
                 .map(SwitchoverReport.Check::detail)
                 .findFirst()

@@ -2,9 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.List;
 import java.util.Set;
@@ -14,21 +14,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class QuorumTest {
 
-    private static final DurabilityRule SEALED = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
-    private static final DurabilityRule PENDING = Fixtures.rule(3, "pg1", 1, "pg2");
-    private static final DurabilityRule UNSEALED = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
+    private static final QuorumRule SEALED = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
+    private static final QuorumRule PENDING = Fixtures.rule(3, "pg1", 1, "pg2");
+    private static final QuorumRule UNSEALED = Fixtures.rule(4, "pg2", 1, "pg3", "pg4");
 
     @Test
     void shouldNeedEnoughOfEveryRule() {
         // Given
-        List<DurabilityRule> rules = List.of(SEALED, UNSEALED);
+        List<QuorumRule> rules = List.of(SEALED, UNSEALED);
 
         // When
         List<Boolean> enough =
                 List.of(
-                        Quorum.enough(rules, Set.of("pg2", "pg3")),
-                        Quorum.enough(rules, Set.of("pg3", "pg4")),
-                        Quorum.enough(rules, Set.of("pg2", "pg3", "pg4")));
+                        Quorum.hasEnoughRevoked(rules, Set.of("pg2", "pg3")),
+                        Quorum.hasEnoughRevoked(rules, Set.of("pg3", "pg4")),
+                        Quorum.hasEnoughRevoked(rules, Set.of("pg2", "pg3", "pg4")));
 
         // Then
         assertThat(enough).containsExactly(false, false, true);
@@ -37,7 +37,7 @@ class QuorumTest {
     @Test
     void shouldNeverBeEnoughWithoutARule() {
         // When
-        boolean enough = Quorum.enough(List.of(), Set.of("pg2", "pg3"));
+        boolean enough = Quorum.hasEnoughRevoked(List.of(), Set.of("pg2", "pg3"));
 
         // Then
         assertThat(enough).isFalse();
@@ -49,7 +49,7 @@ class QuorumTest {
         Topology topology = Fixtures.topology(SEALED).withPending(PENDING);
 
         // When
-        List<DurabilityRule> rules = Quorum.rules(topology, List.of());
+        List<QuorumRule> rules = Quorum.rules(topology, List.of());
 
         // Then
         assertThat(rules).containsExactly(SEALED, PENDING);
@@ -63,7 +63,7 @@ class QuorumTest {
     @EnumSource(names = "SEALED", mode = EnumSource.Mode.EXCLUDE)
     void shouldCountTheRuleOfALaterEpochThatIsNotSealed(EpochRecord.Outcome outcome) {
         // When
-        List<DurabilityRule> rules =
+        List<QuorumRule> rules =
                 Quorum.rules(
                         Fixtures.topology(SEALED),
                         List.of(
@@ -85,7 +85,7 @@ class QuorumTest {
                         record(5, EpochRecord.Outcome.BEGUN, null));
 
         // When
-        List<DurabilityRule> rules = Quorum.rules(Fixtures.topology(SEALED), epochs);
+        List<QuorumRule> rules = Quorum.rules(Fixtures.topology(SEALED), epochs);
 
         // Then
         assertThat(rules).containsExactly(SEALED);
@@ -94,7 +94,7 @@ class QuorumTest {
     private static EpochRecord record(
             int epoch,
             EpochRecord.Outcome outcome,
-            @org.jspecify.annotations.Nullable DurabilityRule rule) {
+            @org.jspecify.annotations.Nullable QuorumRule rule) {
         return new EpochRecord(new Epoch(epoch), outcome, rule, null, List.of());
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RedialingTest {
 
     private static final Duration SILENCE = Duration.ofSeconds(3);
-    private static final List<DurabilityRule> ANY_ONE =
+    private static final List<QuorumRule> ANY_ONE =
             List.of(Fixtures.rule(3, "pg1", 1, "pg2", "pg3"));
     private static final Set<String> BOTH = Set.of("pg2", "pg3");
     private static final Judgement ASKED = judgement(true);
@@ -122,7 +122,7 @@ class RedialingTest {
         Redialing one = done(Set.of("pg2"));
 
         // Then
-        assertThat(one.inVain(stuckFor(9_000), SILENCE, after(4_000))).isTrue();
+        assertThat(one.stillStuck(stuckFor(9_000), SILENCE, after(4_000))).isTrue();
         assertThat(one.convicts(stuckFor(9_000), ANY_ONE, SILENCE, after(4_000))).isFalse();
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
@@ -34,7 +34,7 @@ class RestartPlanSyncTest {
     @Test
     void shouldBeInSyncWhenHealthy() {
         assertThat(notInSync()).isEmpty();
-        assertThat(plan().notWhole()).isEmpty();
+        assertThat(plan().reasonToWait()).isEmpty();
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class RestartPlanSyncTest {
         topology = topology.withPending(Fixtures.rule(3, "pg1", 0, "pg2"));
 
         // When, Then
-        assertThat(plan().notWhole())
+        assertThat(plan().reasonToWait())
                 .hasValueSatisfying(why -> assertThat(why).startsWith("the quorum rule is"));
         assertThat(notInSync()).isEmpty();
     }
@@ -137,29 +137,30 @@ class RestartPlanSyncTest {
     @Test
     void shouldNotBeBackBeforeItIsInSync() {
         // Given
-        Stop stop = Stop.waiting("pg2", false, List.of("max_connections"));
+        RestartStep stop = RestartStep.waiting("pg2", false, List.of("max_connections"));
         follows("streaming", SLOT, "max_connections");
 
         // Then
-        assertThat(plan().notBack(stop))
+        assertThat(plan().incompleteReason(stop))
                 .contains("pg2 still has a pending restart for [max_connections]");
 
         // When
         senders();
 
         // Then
-        assertThat(plan().notBack(stop)).contains("pg2 is behind pg1");
+        assertThat(plan().incompleteReason(stop)).contains("pg2 is behind pg1");
     }
 
     @Test
     void shouldRestartOnlyThePrimaryIfItIsNamed() {
-        assertThat(plan().stops("pg1")).containsExactly(Stop.waiting("pg1", true, List.of()));
+        assertThat(plan().stops("pg1"))
+                .containsExactly(RestartStep.waiting("pg1", true, List.of()));
         assertThat(plan().stops("pg9")).isEmpty();
         assertThat(plan().stops(null)).isEmpty();
     }
 
     private Optional<String> notInSync() {
-        return plan().notInSync("pg2");
+        return plan().notInSyncReason("pg2");
     }
 
     private RestartPlan plan() {

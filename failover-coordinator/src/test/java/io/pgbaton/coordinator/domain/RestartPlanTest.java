@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.operations.readiness.Lag;
 import java.util.List;
@@ -28,8 +28,8 @@ class RestartPlanTest {
     void shouldRestartOnlyNodesWithAPendingRestart() {
         // Then
         assertThat(stops(null))
-                .containsExactly(Stop.waiting("pg2", false, List.of("max_connections")));
-        assertThat(stops("pg3")).containsExactly(Stop.waiting("pg3", false, List.of()));
+                .containsExactly(RestartStep.waiting("pg2", false, List.of("max_connections")));
+        assertThat(stops("pg3")).containsExactly(RestartStep.waiting("pg3", false, List.of()));
     }
 
     @Test
@@ -41,20 +41,20 @@ class RestartPlanTest {
         // Then
         assertThat(stops(null))
                 .containsExactly(
-                        Stop.waiting("pg3", false, List.of("wal_level")),
-                        Stop.waiting("pg2", true, List.of("max_connections")));
+                        RestartStep.waiting("pg3", false, List.of("wal_level")),
+                        RestartStep.waiting("pg2", true, List.of("max_connections")));
     }
 
     @Test
     void shouldStopNoNodeWhileAnotherIsDown() {
         // Then
-        assertThat(plan().notWhole()).isEmpty();
+        assertThat(plan().reasonToWait()).isEmpty();
 
         // When
-        seen.state("pg3", NodeStates.alone("0/3000000"), "a");
+        seen.state("pg3", NodeStates.disconnectedStandby("0/3000000"), "a");
 
         // Then
-        assertThat(plan().notWhole()).contains("pg3 does not stream from pg1");
+        assertThat(plan().reasonToWait()).contains("pg3 does not stream from pg1");
     }
 
     @Test
@@ -69,7 +69,7 @@ class RestartPlanTest {
                 "a");
 
         // Then
-        assertThat(plan().notWhole()).contains("pg3 is behind pg1");
+        assertThat(plan().reasonToWait()).contains("pg3 is behind pg1");
     }
 
     @Test
@@ -78,26 +78,26 @@ class RestartPlanTest {
         topology = Fixtures.topology(Fixtures.rule(3, "pg1", 1, "pg2"));
 
         // Then
-        assertThat(plan().notWhole()).contains("pg3 is not a voter yet");
+        assertThat(plan().reasonToWait()).contains("pg3 is not a voter yet");
     }
 
     @Test
     void shouldNotTreatANodeAsBackWhileItsRestartIsStillPending() {
         // Given
-        Stop stop = Stop.waiting("pg2", false, List.of("max_connections"));
+        RestartStep stop = RestartStep.waiting("pg2", false, List.of("max_connections"));
 
         // Then
-        assertThat(plan().notBack(stop))
+        assertThat(plan().incompleteReason(stop))
                 .contains("pg2 still has a pending restart for [max_connections]");
 
         // When
         seen.state("pg2", NodeStates.following("pg2", "0/3000000", "shared_buffers"), "a");
 
         // Then
-        assertThat(plan().notBack(stop)).isEmpty();
+        assertThat(plan().incompleteReason(stop)).isEmpty();
     }
 
-    private List<Stop> stops(@Nullable String only) {
+    private List<RestartStep> stops(@Nullable String only) {
         return plan().stops(only);
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.WalPosition;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +29,11 @@ class RevokedTest {
         TimelineHistory one = new TimelineHistory(1, List.of());
         TimelineHistory two =
                 new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, new Lsn(2000))));
-        Line line = new Line(List.of(MARKER), two, new Lsn(2000));
+        WalHistory line = new WalHistory(List.of(MARKER), two, new Lsn(2000));
         Revoked standby =
                 new Revoked(
                         "pg3",
-                        new Position(MARKER, one, new Lsn(received)),
+                        new WalPosition(MARKER, one, new Lsn(received)),
                         new Lsn(replayed),
                         null,
                         "7",
@@ -41,7 +41,7 @@ class RevokedTest {
                         false);
 
         // When
-        boolean held = line.holds(standby.followable());
+        boolean held = line.containsPrefix(standby.comparablePosition());
 
         // Then
         assertThat(held).isEqualTo(follows);

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
@@ -29,16 +29,16 @@ class RulePlanPropertyTest {
      */
     record Situation(
             ClusterSpec spec,
-            DurabilityRule rule,
+            QuorumRule rule,
             Set<String> streaming,
             Set<String> gone,
             Set<String> delayed) {
 
-        Optional<DurabilityRule> next() {
+        Optional<QuorumRule> next() {
             return RulePlan.next(spec, Fixtures.topology(rule), streaming, gone, delayed);
         }
 
-        Situation with(DurabilityRule next) {
+        Situation with(QuorumRule next) {
             return new Situation(spec, next, streaming, gone, delayed);
         }
     }
@@ -91,10 +91,10 @@ class RulePlanPropertyTest {
     void shouldOverlapInEachRecoveryEverySetThatCanAcknowledgeDuringAChange(
             @ForAll("situations") Situation situation) {
         // Given
-        DurabilityRule before = situation.rule();
+        QuorumRule before = situation.rule();
 
         // When
-        Optional<DurabilityRule> next = situation.next();
+        Optional<QuorumRule> next = situation.next();
 
         // Then
         next.ifPresent(
@@ -105,7 +105,7 @@ class RulePlanPropertyTest {
                     int fewest = Math.min(before.n(), after.n());
                     List<Set<String>> recoveries =
                             sets.stream()
-                                    .filter(s -> Quorum.enough(List.of(before, after), s))
+                                    .filter(s -> Quorum.hasEnoughRevoked(List.of(before, after), s))
                                     .toList();
                     assertThat(sets.stream().filter(s -> s.size() == fewest && fewest > 0))
                             .allSatisfy(
@@ -119,10 +119,10 @@ class RulePlanPropertyTest {
     void shouldChangeEitherTheCountOrTheVotersInOneDirection(
             @ForAll("situations") Situation situation) {
         // Given
-        DurabilityRule before = situation.rule();
+        QuorumRule before = situation.rule();
 
         // When
-        Optional<DurabilityRule> next = situation.next();
+        Optional<QuorumRule> next = situation.next();
 
         // Then
         next.ifPresent(
@@ -146,7 +146,7 @@ class RulePlanPropertyTest {
         int steps = 0;
 
         // When
-        for (Optional<DurabilityRule> next = now.next(); next.isPresent(); next = now.next()) {
+        for (Optional<QuorumRule> next = now.next(); next.isPresent(); next = now.next()) {
             now = now.with(next.get());
             steps++;
             if (steps > 6) {
@@ -175,7 +175,7 @@ class RulePlanPropertyTest {
         boolean blocks = situation.spec().durability().whenShort() == ClusterSpec.WhenShort.BLOCK;
 
         // When
-        Optional<DurabilityRule> next = situation.next();
+        Optional<QuorumRule> next = situation.next();
 
         // Then
         next.filter(after -> blocks)
@@ -208,12 +208,12 @@ class RulePlanPropertyTest {
     @net.jqwik.api.Example
     void shouldNotOverlapIfVotersAndCountChangeAtOnce() {
         // Given
-        DurabilityRule before = Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4");
-        DurabilityRule after = Fixtures.rule(3, "pg1", 1, "pg2");
+        QuorumRule before = Fixtures.rule(3, "pg1", 2, "pg2", "pg3", "pg4");
+        QuorumRule after = Fixtures.rule(3, "pg1", 1, "pg2");
 
         // When
         boolean proofWithoutTheFourth =
-                Quorum.enough(List.of(before, after), Arrays.asList("pg2", "pg3"));
+                Quorum.hasEnoughRevoked(List.of(before, after), Arrays.asList("pg2", "pg3"));
 
         // Then: pg4 alone may have acknowledged, with the n of one rule and the voters of the
         // other.

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.List;
@@ -19,7 +19,7 @@ class RulePlanTest {
     @Test
     void shouldLeaveACompleteRuleUnchanged() {
         // When
-        Optional<DurabilityRule> next = planned(four, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY);
+        Optional<QuorumRule> next = planned(four, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY);
 
         // Then
         assertThat(next).isEmpty();
@@ -28,7 +28,7 @@ class RulePlanTest {
     @Test
     void shouldAddAStandbyThatStreamsAgain() {
         // When
-        Optional<DurabilityRule> next = planned(four, rule(1, "pg2"), Set.of("pg2", "pg4"), NOBODY);
+        Optional<QuorumRule> next = planned(four, rule(1, "pg2"), Set.of("pg2", "pg4"), NOBODY);
 
         // Then
         assertThat(next).contains(Fixtures.rule(3, "pg1", 1, "pg2", "pg4"));
@@ -37,7 +37,7 @@ class RulePlanTest {
     @Test
     void shouldNotAddAnUndeclaredNodeOrThePrimary() {
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(four, rule(1, "pg2"), Set.of("pg1", "pg2", "pg9"), NOBODY);
 
         // Then
@@ -55,7 +55,7 @@ class RulePlanTest {
                                 Fixtures.neverPromote("pg3")));
 
         // When
-        Optional<DurabilityRule> next = planned(spec, rule(1, "pg2"), Set.of("pg2", "pg3"), NOBODY);
+        Optional<QuorumRule> next = planned(spec, rule(1, "pg2"), Set.of("pg2", "pg3"), NOBODY);
 
         // Then
         assertThat(next).isEmpty();
@@ -64,7 +64,7 @@ class RulePlanTest {
     @Test
     void shouldDropAVoterThatIsGone() {
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(four, rule(1, "pg2", "pg3"), Set.of("pg2"), Set.of("pg3"));
 
         // Then
@@ -74,7 +74,7 @@ class RulePlanTest {
     @Test
     void shouldWaitForAVoterThatIsOnlyBrieflyAbsent() {
         // When
-        Optional<DurabilityRule> next = planned(four, rule(1, "pg2", "pg3"), Set.of("pg2"), NOBODY);
+        Optional<QuorumRule> next = planned(four, rule(1, "pg2", "pg3"), Set.of("pg2"), NOBODY);
 
         // Then
         assertThat(next).isEmpty();
@@ -90,7 +90,7 @@ class RulePlanTest {
         ClusterSpec spec = asking(2, ClusterSpec.WhenShort.BLOCK);
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(spec, rule(2, "pg2", "pg3", "pg4"), Set.of("pg2"), Set.of("pg3", "pg4"));
 
         // Then
@@ -107,9 +107,9 @@ class RulePlanTest {
         Set<String> gone = Set.of("pg3", "pg4");
 
         // When
-        Optional<DurabilityRule> first =
+        Optional<QuorumRule> first =
                 planned(spec, rule(2, "pg2", "pg3", "pg4"), Set.of("pg2"), gone);
-        Optional<DurabilityRule> second =
+        Optional<QuorumRule> second =
                 planned(spec, Fixtures.topology(first.orElseThrow()), Set.of("pg2"), gone);
 
         // Then
@@ -120,7 +120,7 @@ class RulePlanTest {
     @Test
     void shouldKeepTheLastVoterInBlockMode() {
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(four, rule(1, "pg2", "pg3"), NOBODY, Set.of("pg2", "pg3"));
 
         // Then
@@ -134,7 +134,7 @@ class RulePlanTest {
         ClusterSpec spec = asking(1, ClusterSpec.WhenShort.DEGRADE);
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(spec, rule(1, "pg2", "pg3"), NOBODY, Set.of("pg2", "pg3"));
 
         // Then
@@ -148,8 +148,8 @@ class RulePlanTest {
         Set<String> gone = Set.of("pg3");
 
         // When
-        Optional<DurabilityRule> first = planned(spec, rule(0, "pg2", "pg3"), Set.of("pg2"), gone);
-        Optional<DurabilityRule> second =
+        Optional<QuorumRule> first = planned(spec, rule(0, "pg2", "pg3"), Set.of("pg2"), gone);
+        Optional<QuorumRule> second =
                 planned(spec, Fixtures.topology(first.orElseThrow()), Set.of("pg2"), gone);
 
         // Then
@@ -163,9 +163,8 @@ class RulePlanTest {
         ClusterSpec spec = asking(0, ClusterSpec.WhenShort.DEGRADE);
 
         // When
-        Optional<DurabilityRule> lowered =
-                planned(spec, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY);
-        Optional<DurabilityRule> left = planned(spec, rule(0, "pg2", "pg3", "pg4"), all(), NOBODY);
+        Optional<QuorumRule> lowered = planned(spec, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY);
+        Optional<QuorumRule> left = planned(spec, rule(0, "pg2", "pg3", "pg4"), all(), NOBODY);
 
         // Then
         assertThat(lowered).contains(Fixtures.rule(3, "pg1", 0, "pg2", "pg3", "pg4"));
@@ -175,7 +174,7 @@ class RulePlanTest {
     @Test
     void shouldDropAVoterRemovedFromTheClusterFileAlthoughItStreams() {
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(Fixtures.spec(2), rule(1, "pg2", "pg3"), Set.of("pg2", "pg3"), NOBODY);
 
         // Then
@@ -194,7 +193,7 @@ class RulePlanTest {
                         List.of(Fixtures.node("pg1"), Fixtures.node("pg2"), Fixtures.node("pg4")));
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(spec, rule(1, "pg2", "pg3"), Set.of("pg2", "pg3", "pg4"), NOBODY);
 
         // Then
@@ -207,7 +206,7 @@ class RulePlanTest {
         ClusterSpec spec = asking(3, ClusterSpec.WhenShort.BLOCK);
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(spec, rule(1, "pg2", "pg3", "pg4"), Set.of("pg2", "pg3"), NOBODY);
 
         // Then
@@ -217,7 +216,7 @@ class RulePlanTest {
     @Test
     void shouldLowerTheCountWhenTheFileAsksForLess() {
         // When
-        Optional<DurabilityRule> next = planned(four, rule(3, "pg2", "pg3", "pg4"), all(), NOBODY);
+        Optional<QuorumRule> next = planned(four, rule(3, "pg2", "pg3", "pg4"), all(), NOBODY);
 
         // Then
         assertThat(next).contains(Fixtures.rule(3, "pg1", 1, "pg2", "pg3", "pg4"));
@@ -226,10 +225,10 @@ class RulePlanTest {
     @Test
     void shouldContinueAChangeInProgress() {
         // Given
-        DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
+        QuorumRule begun = Fixtures.rule(3, "pg1", 1, "pg2", "pg3");
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(four, rule(1, "pg2").withPending(begun), Set.of("pg2"), NOBODY);
 
         // Then
@@ -243,11 +242,11 @@ class RulePlanTest {
     @Test
     void shouldRollBackAChangeThatCanNoLongerBeConfirmed() {
         // Given
-        DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
+        QuorumRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
         Topology topology = rule(1, "pg2", "pg3").withPending(begun);
 
         // When
-        Optional<DurabilityRule> next = planned(four, topology, Set.of("pg3"), Set.of("pg2"));
+        Optional<QuorumRule> next = planned(four, topology, Set.of("pg3"), Set.of("pg2"));
 
         // Then
         assertThat(next).contains(topology.rule());
@@ -256,10 +255,10 @@ class RulePlanTest {
     @Test
     void shouldContinueAChangeIfNeitherRuleCanBeConfirmed() {
         // Given
-        DurabilityRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
+        QuorumRule begun = Fixtures.rule(3, "pg1", 1, "pg2");
 
         // When
-        Optional<DurabilityRule> next =
+        Optional<QuorumRule> next =
                 planned(four, rule(1, "pg2", "pg3").withPending(begun), NOBODY, Set.of("pg2"));
 
         // Then
@@ -273,9 +272,9 @@ class RulePlanTest {
         Set<String> delayed = Set.of("pg4");
 
         // When
-        Optional<DurabilityRule> dropped =
+        Optional<QuorumRule> dropped =
                 RulePlan.next(four, rule(1, "pg2", "pg3", "pg4"), all(), NOBODY, delayed);
-        Optional<DurabilityRule> after =
+        Optional<QuorumRule> after =
                 RulePlan.next(four, rule(1, "pg2", "pg3"), all(), NOBODY, delayed);
 
         // Then
@@ -291,12 +290,12 @@ class RulePlanTest {
         ClusterSpec two = asking(2, ClusterSpec.WhenShort.DEGRADE);
 
         // When
-        Optional<DurabilityRule> kept =
+        Optional<QuorumRule> kept =
                 RulePlan.next(two, rule(2, "pg2", "pg4"), Set.of("pg2", "pg4"), NOBODY, delayed);
-        Optional<DurabilityRule> named =
+        Optional<QuorumRule> named =
                 RulePlan.next(
                         two, rule(1, "pg2", "pg3"), Set.of("pg2", "pg4"), Set.of("pg3"), delayed);
-        Optional<DurabilityRule> alone =
+        Optional<QuorumRule> alone =
                 RulePlan.next(
                         asking(0, ClusterSpec.WhenShort.DEGRADE),
                         rule(0, "pg4"),
@@ -311,7 +310,7 @@ class RulePlanTest {
     }
 
     /** Returns the next rule for a cluster without delayed standbys. */
-    private static Optional<DurabilityRule> planned(
+    private static Optional<QuorumRule> planned(
             ClusterSpec spec, Topology topology, Set<String> streaming, Set<String> gone) {
         return RulePlan.next(spec, topology, streaming, gone, Set.of());
     }

@@ -62,7 +62,8 @@ class SignsOfLifeTest {
 
     @ParameterizedTest
     @CsvSource({"2, 100, true", "3, 9000, true", "1, 9000, false", "2, 99, false"})
-    void shouldTreatTwoSpacedRefusalsAsProofThatTheNodeIsDown(int count, long lasted, boolean down) {
+    void shouldTreatTwoSpacedRefusalsAsProofThatTheNodeIsDown(
+            int count, long lasted, boolean down) {
         // Given
         EvidenceBuilder seen = new EvidenceBuilder().refused("pg1", count, lasted, "a", "b");
 

@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.SiteTake;
 import io.pgbaton.cluster.domain.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.domain.finding.Finding;
@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the pre-flight checks and reports at site b, when site a was the last active site. */
 class SiteChecksTest {
-    private static final Topology AT_A = Sights.topology(5, "pg1", "pg2");
+    private static final Topology AT_A = SiteViewBuilder.topology(5, "pg1", "pg2");
 
-    private final Sights b =
-            new Sights("b", "").standby("pg4", 5, "pg1", 9).standby("pg5", 5, "pg1", 4);
+    private final SiteViewBuilder b =
+            new SiteViewBuilder("b", "").standby("pg4", 5, "pg1", 9).standby("pg5", 5, "pg1", 4);
 
     @Test
     void shouldRequireOperatorConfirmationForEachUnresponsiveNode() {
@@ -40,7 +40,11 @@ class SiteChecksTest {
 
     @Test
     void shouldNotForceAFailoverToASiteThatCouldNotCommit() {
-        assertThat(objections(forced(new Sights("b", "").standby("pg4", 5, "pg1", 0), true)))
+        assertThat(
+                        objections(
+                                forced(
+                                        new SiteViewBuilder("b", "").standby("pg4", 5, "pg1", 0),
+                                        true)))
                 .singleElement()
                 .asString()
                 .contains("only pg4 responds");
@@ -58,16 +62,20 @@ class SiteChecksTest {
     @Test
     void shouldNotReportASiteAsCompleteBeforeItHasRejoined() {
         // Given
-        Sights returning =
-                new Sights("b", "").standby("pg4", 1000, "pg5", 0).standby("pg5", 1000, "pg5", 0);
+        SiteViewBuilder returning =
+                new SiteViewBuilder("b", "")
+                        .standby("pg4", 1000, "pg5", 0)
+                        .standby("pg5", 1000, "pg5", 0);
 
         // When
         SiteReport report = report(returning, null);
 
         // Then
         assertThat(forced(returning, true).getLast().detail()).startsWith("unknown");
-        assertThat(report.told(Sights.NOON)).endsWith("its replication lag is unknown.");
-        assertThat(SiteReports.behind(report, returning.now().spec(), AT_A)).hasSize(2);
+        assertThat(report.describe(SiteViewBuilder.NOON))
+                .endsWith("its replication lag is unknown.");
+        assertThat(SiteReports.describeLaggingNodes(report, returning.now().spec(), AT_A))
+                .hasSize(2);
     }
 
     @Test
@@ -76,31 +84,34 @@ class SiteChecksTest {
         SiteReport before = report(b.primary("pg1", 5).standby("pg4", 5, "pg1", 61), null);
 
         // When
-        SiteReport gone = report(new Sights("b", ""), before);
+        SiteReport gone = report(new SiteViewBuilder("b", ""), before);
 
         // Then
-        assertThat(SiteReports.behind(before, b.now().spec(), AT_A))
+        assertThat(SiteReports.describeLaggingNodes(before, b.now().spec(), AT_A))
                 .containsExactly("pg4 (replicating, complete until 2026-12-01T11:58:59Z)");
-        assertThat(before.told(Sights.NOON))
+        assertThat(before.describe(SiteViewBuilder.NOON))
                 .isEqualTo(
                         "Site a is active. Site b is the standby site; its data is complete up to 2026-12-01T11:59:56Z, 4 s behind.");
         assertThat(gone.completeUntil()).isEqualTo(before.completeUntil());
-        assertThat(before.told(Sights.NOON.plusSeconds(31)))
+        assertThat(before.describe(SiteViewBuilder.NOON.plusSeconds(31)))
                 .startsWith("The state of the sites is unknown");
     }
 
     @Test
     void shouldRequestTheActiveRoleOnlyWhileAllLocalNodesFollow() {
-        assertThat(objections(checks(b).taking(Readiness.GOOD, List.of())))
+        assertThat(objections(checks(b).forStandbySite(Readiness.GOOD, List.of())))
                 .singleElement()
                 .asString()
                 .contains("--force");
-        assertThat(objections(checks(b.primary("pg1", 5)).taking(Readiness.GOOD, List.of())))
+        assertThat(
+                        objections(
+                                checks(b.primary("pg1", 5))
+                                        .forStandbySite(Readiness.GOOD, List.of())))
                 .isEmpty();
         assertThat(
                         objections(
                                 checks(b.standby("pg5", 4, "pg1", 0))
-                                        .taking(Readiness.GOOD, List.of())))
+                                        .forStandbySite(Readiness.GOOD, List.of())))
                 .containsExactly("pg5 does not stream from pg1");
     }
 
@@ -113,20 +124,25 @@ class SiteChecksTest {
                         new Finding(Finding.Kind.KAFKA_AWAY, "orders", false, "no Kafka"));
 
         // When, Then
-        assertThat(objections(checks(b.primary("pg1", 5)).taking(Readiness.GOOD, parts)))
+        assertThat(objections(checks(b.primary("pg1", 5)).forStandbySite(Readiness.GOOD, parts)))
                 .containsExactly("no monitor");
     }
 
-    private static SiteReport report(Sights sights, @Nullable SiteReport before) {
+    private static SiteReport report(SiteViewBuilder sights, @Nullable SiteReport before) {
         return SiteReports.of(
-                sights.now(), SiteReport.Role.FOLLOWS, AT_A, List.of(), before, Sights.NOON);
+                sights.now(),
+                SiteReport.Role.FOLLOWS,
+                AT_A,
+                List.of(),
+                before,
+                SiteViewBuilder.NOON);
     }
 
-    private static List<Check> forced(Sights sights, boolean fenced) {
-        return checks(sights).forced(new SiteTake.Force("fire", fenced));
+    private static List<Check> forced(SiteViewBuilder sights, boolean fenced) {
+        return checks(sights).forForcedTakeover(new SiteActivationRequest.Force("fire", fenced));
     }
 
-    private static SiteChecks checks(Sights sights) {
+    private static SiteChecks checks(SiteViewBuilder sights) {
         return new SiteChecks(sights.now(), AT_A, null, Map.of());
     }
 

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SiteRoleTest {
-    private static final Topology AT_A = Sights.topology(5, "pg1", "pg2");
+    private static final Topology AT_A = SiteViewBuilder.topology(5, "pg1", "pg2");
     private static final SiteRecord WITNESSED = SiteRecord.NONE.witnessedBy(Map.of("pg2", "100.5"));
     private static final SiteRecord REBOOTED = SiteRecord.NONE.witnessedBy(Map.of("pg2", "1.5"));
 
-    private final Sights a = new Sights("a", "").standby("pg2", 5, "pg1", 0);
-    private final Sights b = new Sights("b", "").standby("pg4", 5, "pg1", 0);
+    private final SiteViewBuilder a = new SiteViewBuilder("a", "").standby("pg2", 5, "pg1", 0);
+    private final SiteViewBuilder b = new SiteViewBuilder("b", "").standby("pg4", 5, "pg1", 0);
 
     @Test
     void shouldStayActiveWithoutContactToTheOtherSiteWhileAWitnessRuns() {
@@ -33,7 +33,7 @@ class SiteRoleTest {
         assertThat(role(a, null, REBOOTED)).isEqualTo(Role.WAITS);
         assertThat(role(a.standby("pg4", 5, "pg1", 0), null, REBOOTED)).isEqualTo(Role.SERVES);
         assertThat(role(a.unasked("pg5"), null, REBOOTED)).isEqualTo(Role.WAITS);
-        assertThat(role(new Sights("a", ", afterOutage: serve"), null, REBOOTED))
+        assertThat(role(new SiteViewBuilder("a", ", afterOutage: serve"), null, REBOOTED))
                 .isEqualTo(Role.SERVES);
     }
 
@@ -55,7 +55,9 @@ class SiteRoleTest {
         assertThat(
                         role(
                                 a,
-                                giving.with(new Journal.Step(Journal.KEPT, Sights.NOON, 0, null)),
+                                giving.withStep(
+                                        new Journal.Step(
+                                                Journal.KEPT, SiteViewBuilder.NOON, 0, null)),
                                 WITNESSED))
                 .isEqualTo(Role.SERVES);
     }
@@ -64,7 +66,7 @@ class SiteRoleTest {
     void shouldRemainTheStandbySiteUntilItsJournalRecordsTheTakeover() {
         // Given
         Journal awaiting = journal(1000, Journal.AWAITING);
-        SiteRecord witnessed = b.now().witnessing(SiteRecord.NONE);
+        SiteRecord witnessed = b.now().withStartTimes(SiteRecord.NONE);
 
         // When, Then
         assertThat(role(b, null, witnessed)).isEqualTo(Role.FOLLOWS);
@@ -73,8 +75,9 @@ class SiteRoleTest {
         assertThat(
                         role(
                                 b,
-                                awaiting.with(
-                                        new Journal.Step(Journal.TAKING, Sights.NOON, 0, null)),
+                                awaiting.withStep(
+                                        new Journal.Step(
+                                                Journal.TAKING, SiteViewBuilder.NOON, 0, null)),
                                 witnessed))
                 .isEqualTo(Role.SERVES);
     }
@@ -110,12 +113,17 @@ class SiteRoleTest {
 
     private static Journal journal(long epoch, String step) {
         return Journal.begin(
-                        new Epoch(epoch), 1, Journal.Kind.SWITCHOVER, "pg1", "a test", Sights.NOON)
-                .in(RecoveryPhase.REVOKING)
-                .with(new Journal.Step(step, Sights.NOON, 0, null));
+                        new Epoch(epoch),
+                        1,
+                        Journal.Kind.SWITCHOVER,
+                        "pg1",
+                        "a test",
+                        SiteViewBuilder.NOON)
+                .withPhase(RecoveryPhase.REVOKING)
+                .withStep(new Journal.Step(step, SiteViewBuilder.NOON, 0, null));
     }
 
-    private static Role role(Sights sights, @Nullable Journal open, SiteRecord record) {
+    private static Role role(SiteViewBuilder sights, @Nullable Journal open, SiteRecord record) {
         return new SiteRole(
                         sights.now(),
                         AT_A,

@@ -44,8 +44,9 @@ class StreamingStandbysTest {
      */
     @Test
     void shouldNotTreatAStandbyAsMisdirectedIfItsWalReceiverIsUnreadable() {
-        assertThat(StreamingStandbys.astray(EvidenceBuilder.standby("hidden", null))).isFalse();
-        assertThat(StreamingStandbys.astray(EvidenceBuilder.standby(null, null))).isTrue();
-        assertThat(StreamingStandbys.astray(EvidenceBuilder.primary())).isFalse();
+        assertThat(StreamingStandbys.needsRepointing(EvidenceBuilder.standby("hidden", null)))
+                .isFalse();
+        assertThat(StreamingStandbys.needsRepointing(EvidenceBuilder.standby(null, null))).isTrue();
+        assertThat(StreamingStandbys.needsRepointing(EvidenceBuilder.primary())).isFalse();
     }
 }

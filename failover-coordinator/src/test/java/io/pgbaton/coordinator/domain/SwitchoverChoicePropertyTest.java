@@ -2,9 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ class SwitchoverChoicePropertyTest {
      */
     record Situation(long flushed, List<Long> ends, int n, String wanted) {
 
-        DurabilityRule rule() {
+        QuorumRule rule() {
             return Fixtures.rule(3, "pg1", n, "pg2", "pg3", "pg4", "pg5");
         }
 
@@ -109,7 +109,7 @@ class SwitchoverChoicePropertyTest {
                 assertThat(candidate.node()).isEqualTo(situation.wanted);
                 Set<String> revoked =
                         situation.revoked().stream().map(Revoked::node).collect(Collectors.toSet());
-                assertThat(situation.rule().revokedBy(revoked)).isTrue();
+                assertThat(situation.rule().enoughRevoked(revoked)).isTrue();
                 assertThat(candidate.rule().voters())
                         .isEqualTo(without(new TreeSet<>(revoked), situation.wanted));
             }
@@ -121,7 +121,8 @@ class SwitchoverChoicePropertyTest {
     }
 
     @Property
-    void shouldAcceptARequestedNodeThatHasAsMuchWalAsAnyOther(@ForAll("situations") Situation situation) {
+    void shouldAcceptARequestedNodeThatHasAsMuchWalAsAnyOther(
+            @ForAll("situations") Situation situation) {
         // Given
         boolean all = situation.ends.stream().allMatch(end -> end >= 0);
         long most = situation.ends.stream().mapToLong(Long::longValue).max().orElseThrow();

@@ -10,15 +10,15 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * An {@link EvidenceBook} with helpers to fill it. The monitor's wall clock and the coordinator's
- * monotonic clock are unrelated, and have different origins here.
+ * An {@link LatestObservations} with helpers to fill it. The monitor's wall clock and the
+ * coordinator's monotonic clock are unrelated, and have different origins here.
  */
 final class TwoClocks {
 
     private static final long START = 1_000_000_000L;
     static final Instant WALL = Instant.parse("2026-01-02T03:04:05Z");
 
-    final EvidenceBook book = new EvidenceBook();
+    final LatestObservations book = new LatestObservations();
 
     /** Adds an observation every 250 ms for long enough that the vantage is trusted. */
     void settled(String vantage) {
@@ -52,7 +52,7 @@ final class TwoClocks {
                 assertThat(age).isBetween(Duration.ofMillis(millis - 3), Duration.ofMillis(millis));
     }
 
-    static Sighting of(Evidence evidence, String vantage, String node) {
+    static AgedObservation of(Evidence evidence, String vantage, String node) {
         return Objects.requireNonNull(evidence.of(node).get(vantage));
     }
 

@@ -36,7 +36,8 @@ class UnknownPromisesTest {
 
         // When
         SortedMap<String, Promise> above =
-                promises.above(NEWEST, Fixtures.spec(3), new EvidenceBuilder().evidence());
+                promises.recordAndFindUnknown(
+                        NEWEST, Fixtures.spec(3), new EvidenceBuilder().evidence());
 
         // Then
         assertThat(above).containsOnlyKeys("pg2");
@@ -49,7 +50,7 @@ class UnknownPromisesTest {
 
         // When
         SortedMap<String, Promise> above =
-                promises.above(
+                promises.recordAndFindUnknown(
                         new Promise(new Epoch(5), 50),
                         Fixtures.spec(3),
                         new EvidenceBuilder().evidence());
@@ -59,7 +60,7 @@ class UnknownPromisesTest {
     }
 
     private SortedMap<String, Promise> look(String promised) {
-        return promises.above(
+        return promises.recordAndFindUnknown(
                 NEWEST,
                 Fixtures.spec(3),
                 new EvidenceBuilder().state("pg2", NodeStates.promised(promised), "a").evidence());

@@ -48,6 +48,6 @@ class VerdictTest {
 
         // Then
         assertThat(verdict.convicts()).isEqualTo(convicts);
-        assertThat(verdict.serves()).isEqualTo(serves);
+        assertThat(verdict.servesClients()).isEqualTo(serves);
     }
 }

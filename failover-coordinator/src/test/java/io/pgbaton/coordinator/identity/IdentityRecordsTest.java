@@ -2,22 +2,22 @@ package io.pgbaton.coordinator.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.StartToken;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.ClusterSnapshot;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.cluster.store.PutBack;
+import io.pgbaton.cluster.store.RestoredKeysFlag;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.operations.identity.IdentityResult;
 import java.time.Clock;
@@ -39,12 +39,14 @@ class IdentityRecordsTest {
     private final IdentityRecords records;
 
     IdentityRecordsTest() {
-        DurabilityRule rule =
-                new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2")), 1);
+        QuorumRule rule = new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2")), 1);
         store.put(Key.decider("orders"), new Member("c1", "c1:8082", Instant.EPOCH, true));
         records =
                 new IdentityRecords(
-                        store, "orders", new Fence(Key.decider("orders"), store.revision()), CLOCK);
+                        store,
+                        "orders",
+                        new LeaderGuard(Key.decider("orders"), store.revision()),
+                        CLOCK);
         store.put(
                 Key.topology("orders"),
                 new Topology(Epoch.FIRST, "pg1", rule, null, 1, Instant.EPOCH, ""));
@@ -99,7 +101,7 @@ class IdentityRecordsTest {
     void shouldStartOverOnceAfterEtcdWasRestored() {
         // Given
         recordPrimary(known());
-        store.put(Key.putBack("orders"), new PutBack("ann", Instant.EPOCH, Instant.EPOCH));
+        store.put(Key.putBack("orders"), new RestoredKeysFlag("ann", Instant.EPOCH, Instant.EPOCH));
 
         // When
         records.reconcile();
@@ -126,6 +128,6 @@ class IdentityRecordsTest {
 
     private KnownServers known() {
         ClusterSnapshot keys = ClusterSnapshot.read(store, "orders");
-        return Objects.requireNonNull(keys.servers(keys.declared().read().orElseThrow()));
+        return Objects.requireNonNull(keys.servers(keys.declaredFile().read().orElseThrow()));
     }
 }

@@ -13,7 +13,11 @@ public final class Epochs {
 
     /** Starts the next epoch for a failover, with additional changes in the same transaction. */
     public static Journal begin(
-            JournalBook book, String oldPrimary, String reason, Instant now, List<Change<?>> also) {
+            JournalStore book,
+            String oldPrimary,
+            String reason,
+            Instant now,
+            List<Change<?>> also) {
         return book.succession()
                 .begin(
                         book.succession().plan(Journal.Kind.FAILOVER, oldPrimary, reason, now),
@@ -21,13 +25,13 @@ public final class Epochs {
     }
 
     /** Starts the next epoch for a failover, and changes nothing else. */
-    public static Journal begin(JournalBook book, String oldPrimary, String reason, Instant now) {
+    public static Journal begin(JournalStore book, String oldPrimary, String reason, Instant now) {
         return begin(book, oldPrimary, reason, now, List.of());
     }
 
     /** Starts the next epoch for a requested switchover. */
     public static Journal begin(
-            JournalBook book,
+            JournalStore book,
             SwitchoverRequest request,
             SwitchoverReport report,
             String reason,

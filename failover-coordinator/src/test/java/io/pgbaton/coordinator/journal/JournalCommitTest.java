@@ -31,7 +31,7 @@ class JournalCommitTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalBook book = fixture.book;
+    private final JournalStore book = fixture.book;
 
     @ParameterizedTest
     @EnumSource
@@ -47,7 +47,7 @@ class JournalCommitTest {
         // Then
         assertThat(store.applied()).isEqualTo(1);
         assertThat(store.value(Key.recovery(CLUSTER))).isEqualTo(journal);
-        assertThat(book.open()).contains(journal);
+        assertThat(book.openJournal()).contains(journal);
         assertThat(book.epochs()).extracting(EpochRecord::epoch).containsExactly(new Epoch(4));
     }
 
@@ -58,7 +58,7 @@ class JournalCommitTest {
         store.put(Key.topology(CLUSTER), topology(3));
         book.load();
         store.fail(fault);
-        Journal chosen = fixture.begin().choosing(candidate(), Map.of());
+        Journal chosen = fixture.begin().withCandidate(candidate(), Map.of());
 
         // When
         book.write(chosen);
@@ -80,7 +80,7 @@ class JournalCommitTest {
 
         // Then
         assertThat(store.applied()).isEqualTo(1);
-        assertThat(book.open()).contains(journal);
+        assertThat(book.openJournal()).contains(journal);
     }
 
     @Test
@@ -142,8 +142,8 @@ class JournalCommitTest {
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(() -> book.write(mine.choosing(candidate(), Map.of())));
-        assertThat(book.open()).contains(mine.takenOverBy(fixture.token + 100));
+                .isThrownBy(() -> book.write(mine.withCandidate(candidate(), Map.of())));
+        assertThat(book.openJournal()).contains(mine.takenOverBy(fixture.token + 100));
     }
 
     @Test
@@ -152,7 +152,7 @@ class JournalCommitTest {
         book.load();
 
         // When
-        book.notices().suspicion(null, 0);
+        book.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.applied()).isZero();
@@ -162,11 +162,11 @@ class JournalCommitTest {
     void shouldDetectACompletedDeletionWhoseResponseWasLost() {
         // Given
         book.load();
-        book.notices().suspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
+        book.notices().writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
         store.fail(MemoryStore.Fault.ANSWER_LOST);
 
         // When
-        book.notices().suspicion(null, 0);
+        book.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.value(Key.suspicion(CLUSTER))).isNull();
@@ -177,12 +177,12 @@ class JournalCommitTest {
     void shouldStillDeleteAfterAnUnansweredRead() {
         // Given
         book.load();
-        book.notices().suspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
+        book.notices().writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
         store.unreadable(1);
         assertThatExceptionOfType(StoreUnavailable.class).isThrownBy(book::load);
 
         // When
-        book.notices().suspicion(null, 0);
+        book.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.value(Key.suspicion(CLUSTER))).isNull();

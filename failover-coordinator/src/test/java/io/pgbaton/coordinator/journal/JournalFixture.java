@@ -1,19 +1,19 @@
 package io.pgbaton.coordinator.journal;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.ClusterView;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Versioned;
@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decider's {@link JournalBook} for the cluster "orders" on an in-memory etcd, and values to
+ * A decider's {@link JournalStore} for the cluster "orders" on an in-memory etcd, and values to
  * write to it.
  */
 final class JournalFixture {
@@ -40,9 +40,9 @@ final class JournalFixture {
     /** The number of lease checks that still succeed. */
     int checksLeft = Integer.MAX_VALUE;
 
-    final JournalBook book =
-            new JournalBook(
-                    store, CLUSTER, new Fence(Key.decider(CLUSTER), token), this::checkLease);
+    final JournalStore book =
+            new JournalStore(
+                    store, CLUSTER, new LeaderGuard(Key.decider(CLUSTER), token), this::checkLease);
 
     private void checkLease(Duration step) {
         if (checksLeft-- <= 0) {
@@ -55,29 +55,28 @@ final class JournalFixture {
     }
 
     static Journal done(Journal begun) {
-        return begun.choosing(candidate(), Map.of())
-                .in(RecoveryPhase.SEALING)
-                .in(RecoveryPhase.DONE);
+        return begun.withCandidate(candidate(), Map.of())
+                .withPhase(RecoveryPhase.SEALING)
+                .withPhase(RecoveryPhase.DONE);
     }
 
     static Journal.Candidate candidate() {
         return new Journal.Candidate(
                 "pg2",
-                new DurabilityRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg3")), 1),
+                new QuorumRule(new Epoch(4), "pg2", new TreeSet<>(List.of("pg3")), 1),
                 new Fork(1, new Lsn(1000), new Lsn(1000)));
     }
 
     static Topology topology(int epoch) {
-        DurabilityRule rule =
-                new DurabilityRule(
-                        new Epoch(epoch), "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(epoch), "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
         return new Topology(new Epoch(epoch), "pg1", rule, null, 1, NOW, "adopted");
     }
 
     static EpochRecord record(
             int epoch,
             EpochRecord.Outcome outcome,
-            @Nullable DurabilityRule rule,
+            @Nullable QuorumRule rule,
             @Nullable Journal journal) {
         return new EpochRecord(new Epoch(epoch), outcome, rule, journal, List.of());
     }
@@ -87,7 +86,7 @@ final class JournalFixture {
     }
 
     static SwitchoverRequest request() {
-        return SwitchoverRequest.ask("1", "ann", "pg2", null, false, NOW);
+        return SwitchoverRequest.request("1", "ann", "pg2", null, false, NOW);
     }
 
     static SwitchoverReport report() {

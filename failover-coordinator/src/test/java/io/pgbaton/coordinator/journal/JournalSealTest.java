@@ -27,7 +27,7 @@ class JournalSealTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalBook book = fixture.book;
+    private final JournalStore book = fixture.book;
 
     @Test
     void shouldSealAtomically() {
@@ -44,7 +44,7 @@ class JournalSealTest {
         // Then
         assertThat(store.applied()).isEqualTo(before + 1);
         assertThat(book.topology()).contains(topology(4));
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
         assertThat(book.requests().hold()).contains(hold);
         assertThat(store.value(Key.epoch(CLUSTER, new Epoch(4))))
                 .isEqualTo(record(4, EpochRecord.Outcome.SEALED, candidate().rule(), done));
@@ -147,21 +147,30 @@ class JournalSealTest {
     void shouldDetectWhetherAnOperatorChangedTheHold() {
         // Given
         Hold hold = hold(Hold.Kind.OPERATOR, null);
-        boolean without = book.requests().knows(view(null, null));
+        boolean without = book.requests().isUpToDateWith(view(null, null));
         long revision = store.put(Key.hold(CLUSTER), hold).revision();
         boolean unread =
-                book.requests().knows(view(new Versioned<>(hold, revision, revision), null));
+                book.requests()
+                        .isUpToDateWith(view(new Versioned<>(hold, revision, revision), null));
         book.load();
 
         // When
-        boolean read = book.requests().knows(view(new Versioned<>(hold, revision, revision), null));
+        boolean read =
+                book.requests()
+                        .isUpToDateWith(view(new Versioned<>(hold, revision, revision), null));
 
         // Then
         assertThat(List.of(without, unread, read)).containsExactly(true, false, true);
-        assertThat(book.requests().knows(view(null, null))).isFalse();
-        assertThat(book.requests().knows(view(new Versioned<>(hold, revision, revision + 1), null)))
+        assertThat(book.requests().isUpToDateWith(view(null, null))).isFalse();
+        assertThat(
+                        book.requests()
+                                .isUpToDateWith(
+                                        view(new Versioned<>(hold, revision, revision + 1), null)))
                 .isFalse();
-        assertThat(book.requests().knows(view(new Versioned<>(hold, revision, revision - 1), null)))
+        assertThat(
+                        book.requests()
+                                .isUpToDateWith(
+                                        view(new Versioned<>(hold, revision, revision - 1), null)))
                 .isTrue();
     }
 

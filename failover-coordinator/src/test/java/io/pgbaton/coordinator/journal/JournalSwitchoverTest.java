@@ -31,7 +31,7 @@ class JournalSwitchoverTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalBook book = fixture.book;
+    private final JournalStore book = fixture.book;
 
     @Test
     void shouldBeginASwitchoverTogetherWithItsRequest() {
@@ -61,7 +61,8 @@ class JournalSwitchoverTest {
         book.load();
         store.put(
                 Key.switchover(CLUSTER),
-                request().answered(SwitchoverRequest.State.CANCELLED, "taken back", null));
+                request()
+                        .endedWithoutChange(SwitchoverRequest.State.CANCELLED, "taken back", null));
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
@@ -78,11 +79,11 @@ class JournalSwitchoverTest {
         Journal chosen =
                 book.write(
                         Epochs.begin(book, request(), report(), "to pg2", NOW)
-                                .in(RecoveryPhase.REVOKING)
-                                .choosing(candidate(), Map.of()));
+                                .withPhase(RecoveryPhase.REVOKING)
+                                .withCandidate(candidate(), Map.of()));
 
         // When
-        Journal next = book.succession().succeed(chosen, NOW, List.of());
+        Journal next = book.succession().abandonAndBegin(chosen, NOW, List.of());
 
         // Then
         assertThat(next.kind()).isEqualTo(Journal.Kind.FAILOVER);
@@ -97,12 +98,12 @@ class JournalSwitchoverTest {
         ClusterView view = view(null, new Versioned<>(request(), revision, revision));
 
         // When
-        boolean before = book.requests().knows(view);
+        boolean before = book.requests().isUpToDateWith(view);
         book.load();
 
         // Then
         assertThat(before).isFalse();
-        assertThat(book.requests().knows(view)).isTrue();
+        assertThat(book.requests().isUpToDateWith(view)).isTrue();
         assertThat(book.requests().switchover()).contains(request());
     }
 }

@@ -87,11 +87,11 @@ class KubernetesPodsTest {
         awaitLabels(new Labels(null, false));
 
         // When
-        pods.label(NODE, reads);
+        pods.setLabels(NODE, reads);
 
         // Then
         awaitLabels(reads);
-        pods.label(NODE, new Labels("primary", false));
+        pods.setLabels(NODE, new Labels("primary", false));
         awaitLabels(new Labels("primary", false));
         assertThat(pods.run(new ClusterSpec.Node(NODE, "h", 5432, "a", 100, true))).isEmpty();
         awaitLabels(new Labels(null, false));

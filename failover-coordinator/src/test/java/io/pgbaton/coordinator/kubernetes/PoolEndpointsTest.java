@@ -12,8 +12,8 @@ import io.pgbaton.coordinator.context.PoolPods.PoolPod;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.PoolReachability;
 import io.pgbaton.coordinator.recovery.Deadline;
-import io.pgbaton.coordinator.recovery.GivenUp;
 import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
 import io.pgbaton.events.PoolObserved;
 import java.io.IOException;
 import java.time.Duration;
@@ -190,7 +190,8 @@ class PoolEndpointsTest {
     }
 
     @Test
-    void shouldNotMakeASwitchoverWaitForAPoolThatIsShuttingDown() throws IOException, GivenUp {
+    void shouldNotMakeASwitchoverWaitForAPoolThatIsShuttingDown()
+            throws IOException, SwitchoverAborted {
         // Given
         pods.pods.put("p0", NOT_READY);
         answers("p0", false, "a", "b", "c");
@@ -199,10 +200,15 @@ class PoolEndpointsTest {
         reconciled(4);
 
         // Then
-        assertThat(PoolReachability.check(spec.pools().getFirst(), feed.now()).passed()).isTrue();
-        try (PoolPauses.Look pauses =
-                new PoolPauses(fixture.store, "orders", feed::outOfService).look()) {
-            assertThat(pauses.missing(spec, new Epoch(5), Deadline.after(Duration.ZERO)))
+        assertThat(
+                        PoolReachability.check(spec.pools().getFirst(), feed.reachabilityByPool())
+                                .passed())
+                .isTrue();
+        try (PoolPauses.PauseWatch pauses =
+                new PoolPauses(fixture.store, "orders", feed::outOfService).startWatching()) {
+            assertThat(
+                            pauses.awaitOrListUnpaused(
+                                    spec, new Epoch(5), Deadline.after(Duration.ZERO)))
                     .containsExactly("p1");
         }
     }

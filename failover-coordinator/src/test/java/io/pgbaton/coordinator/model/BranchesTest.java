@@ -2,22 +2,22 @@ package io.pgbaton.coordinator.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
-import io.pgbaton.cluster.domain.Position;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.AbandonedEpochs;
 import io.pgbaton.coordinator.domain.Branches;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.Mandate;
 import io.pgbaton.coordinator.domain.Revoked;
-import io.pgbaton.coordinator.domain.Unsealed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Plays random sequences of candidates that are lost before their seal, on five to seven nodes, and
  * checks that each next candidate has every acknowledged commit. Only the choice is production code
- * here ({@link Unsealed}, {@link Branches}, {@link CandidateChoice}). That is fast enough for the
- * long sequences that {@link HistoriesTest} does not reach.
+ * here ({@link AbandonedEpochs}, {@link Branches}, {@link CandidateChoice}). That is fast enough
+ * for the long sequences that {@link HistoriesTest} does not reach.
  */
 class BranchesTest {
 
@@ -151,7 +151,7 @@ class BranchesTest {
                             spec,
                             new Epoch(epoch),
                             "p",
-                            new Unsealed(topology, epochs).rules(revoked),
+                            new AbandonedEpochs(topology, epochs).rules(revoked),
                             topology.rule().n(),
                             revoked,
                             Mandate.AUTOMATIC,
@@ -181,7 +181,7 @@ class BranchesTest {
 
         /** H3: the last candidate is back, and is chosen again under a wider rule. */
         private void again(Journal.Candidate before, int epoch) {
-            DurabilityRule rule = Unsealed.widened(spec, before.rule(), new Epoch(epoch));
+            QuorumRule rule = AbandonedEpochs.widened(spec, before.rule(), new Epoch(epoch));
             trace.add("%n%s again".formatted(rule));
             serve(new Journal.Candidate(before.node(), rule, before.fork()), chosenWith(before));
         }
@@ -217,12 +217,12 @@ class BranchesTest {
                                     "p",
                                     "lost",
                                     WorldSetup.NOW)
-                            .choosing(candidate, Map.of())
-                            .in(RecoveryPhase.SEALING)
-                            .with(
+                            .withCandidate(candidate, Map.of())
+                            .withPhase(RecoveryPhase.SEALING)
+                            .withStep(
                                     new Journal.Step(
                                             RecoveryPhase.SEALING.name(), WorldSetup.NOW, 0, null))
-                            .in(RecoveryPhase.ABANDONED);
+                            .withPhase(RecoveryPhase.ABANDONED);
             EpochRecord record =
                     new EpochRecord(
                             journal.epoch(),
@@ -236,7 +236,7 @@ class BranchesTest {
         }
 
         /** H5: once the marker is written, a voter that cannot follow may be re-cloned. */
-        private void rebuild(DurabilityRule rule) {
+        private void rebuild(QuorumRule rule) {
             if (rebuilds && lastLog.markedIn((int) rule.epoch().number())) {
                 rule.voters().stream()
                         .filter(_ -> random.nextInt(5) == 0)
@@ -256,7 +256,7 @@ class BranchesTest {
          * Lets standbys on the primary's WAL history receive a random part of its WAL, and records
          * the commits that enough voters have.
          */
-        private void replicate(DurabilityRule rule, Wal chosen) {
+        private void replicate(QuorumRule rule, Wal chosen) {
             Set<String> following = new TreeSet<>();
             int inFive = 1 + random.nextInt(7);
             boolean keepUp = random.nextBoolean();
@@ -298,7 +298,7 @@ class BranchesTest {
         return new Revoked(node, position(log), new Lsn(log.end()), null, "7", 170011, false);
     }
 
-    private static Position position(Wal log) {
+    private static WalPosition position(Wal log) {
         Marker marker = Marker.NONE;
         for (Wal record : log.records()) {
             if (record.kind == Wal.Kind.MARKER) {
@@ -306,9 +306,9 @@ class BranchesTest {
                         new Marker(new Epoch(record.epoch), record.writer, new Lsn(record.start()));
             }
         }
-        return new Position(
+        return new WalPosition(
                 marker,
-                TimelineHistory.parse(log.timeline, Logs.history(log, log.timeline)),
+                TimelineHistory.parse(log.timeline, WalResponses.history(log, log.timeline)),
                 new Lsn(log.end()));
     }
 }

@@ -120,7 +120,7 @@ record Budget(
                 epochs, commits, kills, leases, drops, delays, rules, switchovers, more, beside);
     }
 
-    Budget beside(int most) {
+    Budget concurrentRepairs(int most) {
         return new Budget(
                 epochs,
                 commits,

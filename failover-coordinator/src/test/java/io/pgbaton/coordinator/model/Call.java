@@ -48,7 +48,7 @@ sealed interface Call {
 
         /** Returns whether the statement waits for a condition. */
         boolean waits() {
-            return statement.patience() != ModelServer.Patience.NONE;
+            return statement.patience() != ModelServer.OnTimeout.NONE;
         }
 
         /** Returns whether the statement changes anything. */

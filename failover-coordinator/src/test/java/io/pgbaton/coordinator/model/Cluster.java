@@ -16,7 +16,7 @@ final class Cluster {
 
     final WorldSetup setup;
     final ClusterSpec spec;
-    final TaskExecution.Book book;
+    final TaskExecution.Cache book;
     final List<String> nodes;
 
     /** The site's name, or empty if there is only one site. */
@@ -30,12 +30,12 @@ final class Cluster {
     private final Map<String, Integer> byConninfo = new HashMap<>();
     private final Map<Integer, List<ClusterSpec>> files = new HashMap<>();
 
-    Cluster(WorldSetup setup, TaskExecution.Book book) {
+    Cluster(WorldSetup setup, TaskExecution.Cache book) {
         this(setup, book, setup.sites() ? "a" : "", null);
     }
 
     private Cluster(
-            WorldSetup setup, TaskExecution.Book book, String site, @Nullable Cluster first) {
+            WorldSetup setup, TaskExecution.Cache book, String site, @Nullable Cluster first) {
         this.setup = setup;
         this.site = site;
         this.spec = setup.sites() ? setup.specAt(site) : setup.spec();

@@ -44,7 +44,7 @@ record Copy(int of, Node server) {
     }
 
     static boolean answersFor(World world, int node) {
-        return world.stranger != null && world.stranger.of() == node;
+        return world.impostorCopy != null && world.impostorCopy.of() == node;
     }
 
     /** Returns the response to {@link ServerFactsQuery}. */
@@ -75,7 +75,7 @@ record Copy(int of, Node server) {
         }
         World own = world.copy();
         int node = sent.node();
-        own.nodes[node] = Objects.requireNonNull(world.stranger).server();
+        own.nodes[node] = Objects.requireNonNull(world.impostorCopy).server();
         Reply reply =
                 sent.call()
                         .statement()
@@ -85,7 +85,7 @@ record Copy(int of, Node server) {
                 List.of(Move.Event.READS_FILES, Move.Event.PAUSES, Move.Event.PROMOTED)) {
             NodeEvents.happen(own, event, node);
         }
-        world.stranger = new Copy(node, own.nodes[node]);
+        world.impostorCopy = new Copy(node, own.nodes[node]);
         return reply;
     }
 

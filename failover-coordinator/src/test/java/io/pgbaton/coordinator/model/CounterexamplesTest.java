@@ -30,8 +30,8 @@ class CounterexamplesTest {
                 WorldSetup.of(3, 1),
                 scenario -> {
                     unsentCommit(scenario).begin(Task.What.RECOVER, "");
-                    scenario.until(RecoveryPhase.PROMOTING).release().hold("TOPOLOGY").run();
-                    scenario.event(Move.Event.KILLED, "v").release();
+                    scenario.until(RecoveryPhase.PROMOTING).unblock().block("TOPOLOGY").run();
+                    scenario.event(Move.Event.KILLED, "v").unblock();
                     scenario.event(Move.Event.PREPARED, "v").run();
                 },
                 Fix.PREPARE_HEEDS_PROMISE);
@@ -47,14 +47,14 @@ class CounterexamplesTest {
                 FOUR,
                 scenario -> {
                     scenario.detached("x");
-                    unsentCommit(scenario).hold("#1", "-> p").begin(Task.What.REPAIR, "x").run();
+                    unsentCommit(scenario).block("#1", "-> p").begin(Task.What.REPAIR, "x").run();
                     scenario.deposed(RunningTask.State.STOPPED);
                     scenario.begin(Task.What.RECOVER, "").until(w -> w.nodes[3].paused);
-                    flushedByXAlone(scenario.release()).hold("#2 revoke-x").run();
-                    flushedByXAlone(scenario.release()).until(RecoveryPhase.PROMOTING);
+                    flushedByXAlone(scenario.unblock()).block("#2 revoke-x").run();
+                    flushedByXAlone(scenario.unblock()).until(RecoveryPhase.PROMOTING);
                     scenario.event(Move.Event.KILLED, "x").event(Move.Event.STARTS, "x");
-                    scenario.release().hold("#2").run();
-                    scenario.release().run();
+                    scenario.unblock().block("#2").run();
+                    scenario.unblock().run();
                 },
                 Fix.SESSIONS_END_OTHERS);
     }
@@ -66,12 +66,12 @@ class CounterexamplesTest {
                 FOUR,
                 scenario -> {
                     scenario.detached("x");
-                    unsentCommit(scenario).hold("#1", "connects to x");
+                    unsentCommit(scenario).block("#1", "connects to x");
                     scenario.begin(Task.What.REPAIR, "x").run();
                     scenario.deposed(RunningTask.State.GOES_ON);
                     scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING);
-                    scenario.release().hold("#1").hold("connects to its primary: x").run();
-                    scenario.release().run();
+                    scenario.unblock().block("#1").block("connects to its primary: x").run();
+                    scenario.unblock().run();
                 },
                 Fix.PROMISE_STAYS);
     }
@@ -85,12 +85,12 @@ class CounterexamplesTest {
         lostWithout(
                 WorldSetup.of(4, 2),
                 scenario -> {
-                    scenario.hold("#1", "connects to p (control)");
+                    scenario.block("#1", "connects to p (control)");
                     scenario.changeRule("1", "v", "w", "x").run();
                     scenario.deposed(RunningTask.State.GOES_ON);
                     scenario.changeRule("1", "v", "w", "x").run();
                     scenario.changeRule("2", "v", "w", "x").run();
-                    scenario.release().run();
+                    scenario.unblock().run();
                     acknowledgedByV(scenario, "nothing else");
                     recoveredWithoutV(scenario);
                 },
@@ -106,14 +106,14 @@ class CounterexamplesTest {
         lostWithout(
                 FOUR.lagging(WorldSetup.Lag.STARTUP),
                 scenario -> {
-                    unsentCommit(scenario).hold("startup process reads its files: x");
-                    scenario.hold("connects to its primary: x").hold("PROMOTING");
+                    unsentCommit(scenario).block("startup process reads its files: x");
+                    scenario.block("connects to its primary: x").block("PROMOTING");
                     scenario.begin(Task.What.RECOVER, "");
                     scenario.until(w -> w.nodes[3].upstream.conninfo().isEmpty());
                     scenario.event(Move.Event.LOSES_STREAM, "x").run();
-                    scenario.release().hold("startup process reads its files: x");
-                    scenario.hold("#1").run();
-                    scenario.release().run();
+                    scenario.unblock().block("startup process reads its files: x");
+                    scenario.block("#1").run();
+                    scenario.unblock().run();
                 },
                 Fix.HANDSHAKE);
     }
@@ -126,14 +126,14 @@ class CounterexamplesTest {
         lostWithout(
                 FOUR,
                 scenario -> {
-                    unsentCommit(scenario).hold("postmaster reads its files: x");
-                    scenario.hold("connects to its primary: x").hold("PROMOTING");
+                    unsentCommit(scenario).block("postmaster reads its files: x");
+                    scenario.block("connects to its primary: x").block("PROMOTING");
                     scenario.begin(Task.What.RECOVER, "");
                     scenario.until(w -> w.nodes[3].reloadAsked);
                     scenario.event(Move.Event.LOSES_STREAM, "x").run();
-                    scenario.release().hold("postmaster reads its files: x");
-                    scenario.hold("#1").run();
-                    scenario.release().run();
+                    scenario.unblock().block("postmaster reads its files: x");
+                    scenario.block("#1").run();
+                    scenario.unblock().run();
                 },
                 Fix.POSTMASTER_ASKED);
     }
@@ -144,7 +144,7 @@ class CounterexamplesTest {
         lostWithout(
                 FOUR.lagging(WorldSetup.Lag.WALSENDERS),
                 scenario -> {
-                    unsentCommit(scenario).hold("walsender reads its files");
+                    unsentCommit(scenario).block("walsender reads its files");
                     scenario.changeRule("2", "v", "w", "x").run();
                     acknowledgedByV(scenario, "walsender reads its files");
                     recoveredWithoutV(scenario);
@@ -163,8 +163,8 @@ class CounterexamplesTest {
                 scenario -> {
                     flushedByXAlone(scenario).event(Move.Event.COMMITS, "p").run();
                     scenario.changeRule("1", "v", "w").run();
-                    scenario.hold("revoke-x connects").begin(Task.What.RECOVER, "");
-                    scenario.until(RecoveryPhase.PROMOTING).release().run();
+                    scenario.block("revoke-x connects").begin(Task.What.RECOVER, "");
+                    scenario.until(RecoveryPhase.PROMOTING).unblock().run();
                 },
                 Fix.RULE_CONFIRMED);
     }
@@ -203,14 +203,14 @@ class CounterexamplesTest {
         lostWithout(
                 FOUR,
                 scenario -> {
-                    scenario.hold("postmaster reads its files: p").hold("revoke-");
+                    scenario.block("postmaster reads its files: p").block("revoke-");
                     scenario.begin(Task.What.SWITCH_OVER, "w").run();
                     scenario.event(Move.Event.COMMITS, "p");
-                    scenario.hold("flushes the next record: w");
-                    scenario.hold("flushes the next record: x").run();
-                    scenario.release().hold("flushes the next record");
-                    scenario.hold("revoke-v connects").until(RecoveryPhase.PROMOTING);
-                    scenario.release().run();
+                    scenario.block("flushes the next record: w");
+                    scenario.block("flushes the next record: x").run();
+                    scenario.unblock().block("flushes the next record");
+                    scenario.block("revoke-v connects").until(RecoveryPhase.PROMOTING);
+                    scenario.unblock().run();
                 },
                 fix,
                 Fix.RULES_IN_SWITCHOVER);
@@ -228,8 +228,8 @@ class CounterexamplesTest {
                     scenario.begin(Task.What.RECOVER, "").until(w -> w.nodes[1].promoting);
                     scenario.event(Move.Event.DIES_PROMOTING, "v").run();
                     scenario.event(Move.Event.STARTS, "v").event(Move.Event.COMMITS, "v");
-                    scenario.begin(Task.What.RESUME, "").hold("insert into").run();
-                    scenario.release().run();
+                    scenario.begin(Task.What.RESUME, "").block("insert into").run();
+                    scenario.unblock().run();
                 },
                 Fix.SWITCH_SEEN);
     }
@@ -265,7 +265,7 @@ class CounterexamplesTest {
                     flushedByXAlone(scenario).event(Move.Event.COMMITS, "p").run();
                     scenario.event(Move.Event.KILLED, "p").redirect("x");
                     scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING);
-                    scenario.release().run();
+                    scenario.unblock().run();
                 },
                 Fix.SERVERS_IDENTIFIED);
     }
@@ -280,8 +280,8 @@ class CounterexamplesTest {
         Scenario on = twoLostCandidates(WorldSetup.of(6, 3));
 
         // When
-        Healing.End without = off.healed("v", "x");
-        Healing.End with = on.healed("v", "x");
+        RecoveryWithoutFaults.End without = off.healed("v", "x");
+        RecoveryWithoutFaults.End with = on.healed("v", "x");
 
         // Then
         assertThat(without.world().violation).as(off.told()).contains("on different lines");
@@ -291,13 +291,13 @@ class CounterexamplesTest {
 
     private static Scenario twoLostCandidates(WorldSetup setup) {
         Scenario scenario = Scenario.in(setup).event(Move.Event.KILLED, "p");
-        List.of("x", "y", "z").forEach(node -> scenario.hold("flushes the next record: " + node));
-        scenario.tries(Task.What.RECOVER).run();
-        scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "w").release();
-        scenario.hold("insert into").tries(Task.What.ABANDON).run();
+        List.of("x", "y", "z").forEach(node -> scenario.block("flushes the next record: " + node));
+        scenario.beginIfAllowed(Task.What.RECOVER).run();
+        scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "w").unblock();
+        scenario.block("insert into").beginIfAllowed(Task.What.ABANDON).run();
         scenario.event(Move.Event.COMMITS, "x").run();
-        scenario.event(Move.Event.KILLED, "x").deposed(RunningTask.State.STOPPED).release();
-        return scenario.event(Move.Event.STARTS, "w").tries(Task.What.ABANDON).run();
+        scenario.event(Move.Event.KILLED, "x").deposed(RunningTask.State.STOPPED).unblock();
+        return scenario.event(Move.Event.STARTS, "w").beginIfAllowed(Task.What.ABANDON).run();
     }
 
     /**
@@ -305,24 +305,24 @@ class CounterexamplesTest {
      * promoted in epoch 3, and x follows w. Then y comes back.
      */
     private static void twoPromotions(Scenario scenario) {
-        scenario.hold("revoke-y").hold("repoint-w").hold("connects to x").hold("insert into");
+        scenario.block("revoke-y").block("repoint-w").block("connects to x").block("insert into");
         scenario.begin(Task.What.RECOVER, "").run();
         scenario.deposed(RunningTask.State.STOPPED);
-        scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "y").release();
-        int weakest = Ports.variants(scenario.world(), Task.What.ABANDON) - 1;
+        scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "y").unblock();
+        int weakest = CallResponses.variants(scenario.world(), Task.What.ABANDON) - 1;
         scenario.begin(Task.What.ABANDON, "", weakest).run();
         scenario.event(Move.Event.STARTS, "y").begin(Task.What.REPAIR, "y").run();
     }
 
     /** Commits on p, and blocks replication of the commit until the scenario is released. */
     private static Scenario unsentCommit(Scenario scenario) {
-        return scenario.hold("flushes the next record").event(Move.Event.COMMITS, "p");
+        return scenario.block("flushes the next record").event(Move.Event.COMMITS, "p");
     }
 
     /** Lets p's commits be replicated only to x. */
     private static Scenario flushedByXAlone(Scenario scenario) {
-        scenario.hold("flushes the next record: v");
-        return scenario.hold("flushes the next record: w");
+        scenario.block("flushes the next record: v");
+        return scenario.block("flushes the next record: w");
     }
 
     /**
@@ -330,14 +330,14 @@ class CounterexamplesTest {
      * {@code held}.
      */
     private static void acknowledgedByV(Scenario scenario, String held) {
-        scenario.event(Move.Event.COMMITS, "p").release().hold(held);
-        scenario.hold("flushes the next record: w").hold("flushes the next record: x").run();
+        scenario.event(Move.Event.COMMITS, "p").unblock().block(held);
+        scenario.block("flushes the next record: w").block("flushes the next record: x").run();
     }
 
     /** Runs a recovery in which v is unreachable and the other standbys are revoked. */
     private static void recoveredWithoutV(Scenario scenario) {
-        scenario.release().hold("flushes the next record").hold("revoke-v connects");
-        scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING).release().run();
+        scenario.unblock().block("flushes the next record").block("revoke-v connects");
+        scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING).unblock().run();
     }
 
     /**

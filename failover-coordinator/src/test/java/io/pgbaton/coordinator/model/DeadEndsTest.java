@@ -43,10 +43,10 @@ class DeadEndsTest {
         closedWithout(
                 WorldSetup.of(3, 2),
                 scenario -> {
-                    scenario.hold("flushes the next record: w");
+                    scenario.block("flushes the next record: w");
                     scenario.event(Move.Event.COMMITS, "p").run();
-                    scenario.hold("revoke-v").begin(Task.What.SWITCH_OVER, "w").run();
-                    scenario.release().run();
+                    scenario.block("revoke-v").begin(Task.What.SWITCH_OVER, "w").run();
+                    scenario.unblock().run();
                 },
                 new String[0],
                 Fix.HANDOVER_AT_END,
@@ -86,7 +86,7 @@ class DeadEndsTest {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
-                    scenario.begin(Task.What.RECOVER, "").hold("repoint-");
+                    scenario.begin(Task.What.RECOVER, "").block("repoint-");
                     scenario.until(w -> !w.nodes[1].standby).event(Move.Event.KILLED, "v");
                 },
                 new String[] {"v"},
@@ -103,7 +103,7 @@ class DeadEndsTest {
                 WorldSetup.of(3, 1),
                 scenario -> {
                     scenario.event(Move.Event.KILLED, "p");
-                    scenario.begin(Task.What.RECOVER, "").hold("repoint-");
+                    scenario.begin(Task.What.RECOVER, "").block("repoint-");
                     scenario.until(w -> !w.nodes[1].standby).event(Move.Event.KILLED, "v");
                 },
                 new String[] {"v"},
@@ -129,8 +129,8 @@ class DeadEndsTest {
         closedWithout(
                 WorldSetup.of(3, 1),
                 scenario -> {
-                    scenario.begin(Task.What.RECOVER, "").hold("TOPOLOGY").run();
-                    scenario.event(Move.Event.KILLED, "v").release();
+                    scenario.begin(Task.What.RECOVER, "").block("TOPOLOGY").run();
+                    scenario.event(Move.Event.KILLED, "v").unblock();
                 },
                 new String[] {"v"},
                 Fix.NEXT_EPOCH_OPTION);
@@ -155,11 +155,12 @@ class DeadEndsTest {
         closedWithout(
                 WorldSetup.of(4, 2),
                 scenario -> {
-                    scenario.hold("flushes the next record: v").hold("flushes the next record: w");
+                    scenario.block("flushes the next record: v")
+                            .block("flushes the next record: w");
                     scenario.event(Move.Event.COMMITS, "p").run();
                     scenario.event(Move.Event.KILLED, "p");
-                    scenario.hold("revoke-x").begin(Task.What.RECOVER, "").run();
-                    scenario.event(Move.Event.KILLED, "w").release().run();
+                    scenario.block("revoke-x").begin(Task.What.RECOVER, "").run();
+                    scenario.event(Move.Event.KILLED, "w").unblock().run();
                 },
                 new String[] {"p", "w"},
                 Fix.UNSEALED_REJOINED);
@@ -249,7 +250,7 @@ class DeadEndsTest {
     @Test
     void shouldReadoptTheOldPrimaryIfNoStandbyCanFollowTheCandidate() {
         closedWithout(
-                WorldSetup.of(3, 1).shut("v"),
+                WorldSetup.of(3, 1).rejectingStandbys("v"),
                 scenario -> scenario.begin(Task.What.SWITCH_OVER, "v").run(),
                 new String[0],
                 Fix.UNFOLLOWED_GIVEN_BACK);
@@ -264,7 +265,7 @@ class DeadEndsTest {
         closed(
                 WorldSetup.of(3, 1),
                 scenario -> {
-                    scenario.begin(Task.What.RECOVER, "").hold("repoint-");
+                    scenario.begin(Task.What.RECOVER, "").block("repoint-");
                     scenario.until(w -> !w.nodes[1].standby).event(Move.Event.KILLED, "v");
                     scenario.event(Move.Event.KILLED, "w");
                 },
@@ -307,7 +308,7 @@ class DeadEndsTest {
     }
 
     private static void assertHealed(Scenario scenario, boolean serves, String... lost) {
-        Healing.End end = scenario.healed(lost);
+        RecoveryWithoutFaults.End end = scenario.healed(lost);
         String told = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
         assertThat(end.serves()).as(told).isEqualTo(serves);
         assertThat(end.world().violation).as(told).isNull();

@@ -333,8 +333,8 @@ final class Etcd {
                     + journal.epoch()
                     + " "
                     + phase
-                    + (journal.gives() ? " gives" : "")
-                    + (journal.awaits() ? " awaits" : "")
+                    + (journal.handingOverSite() ? " gives" : "")
+                    + (journal.awaitingBaton() ? " awaits" : "")
                     + (candidate == null ? "" : " " + candidate.rule());
         }
         if (json != null && path.equals(Key.topology(WorldSetup.CLUSTER).path())) {

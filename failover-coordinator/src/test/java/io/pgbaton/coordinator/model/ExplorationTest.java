@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that no acknowledged commit is lost, by a breadth-first search of every order of events in
- * small configurations ({@link Size}). Each size gets its share of the time, plus what earlier
- * sizes did not use, and stops when that time is over. {@code -Dmodel.explore} sets the total time
- * in seconds, and {@code -Dmodel.size} selects the sizes by a prefix of their names.
+ * small configurations ({@link SearchConfiguration}). Each size gets its share of the time, plus
+ * what earlier sizes did not use, and stops when that time is over. {@code -Dmodel.explore} sets
+ * the total time in seconds, and {@code -Dmodel.size} selects the sizes by a prefix of their names.
  */
 class ExplorationTest {
 
@@ -28,7 +28,7 @@ class ExplorationTest {
     private static final String ONLY = System.getProperty("model.size", "");
     private static final int THREADS = 2;
 
-    private static final Map<Size, Future<Explorer.Found>> FOUND = new TreeMap<>();
+    private static final Map<SearchConfiguration, Future<Explorer.Found>> FOUND = new TreeMap<>();
     private static final ExecutorService BOTH_CORES = Executors.newFixedThreadPool(THREADS);
     private static final AtomicInteger LEFT = new AtomicInteger();
 
@@ -36,9 +36,9 @@ class ExplorationTest {
     static void explore() {
         QuietLogs.now();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
-        List<Size> sizes = sizes();
+        List<SearchConfiguration> sizes = sizes();
         LEFT.set(sizes.size());
-        for (Size size : sizes) {
+        for (SearchConfiguration size : sizes) {
             FOUND.put(size, BOTH_CORES.submit(() -> size.explored(share(deadline))));
         }
     }
@@ -58,13 +58,15 @@ class ExplorationTest {
         return now + (deadline - now) * Math.min(THREADS, takenFirst) / takenFirst;
     }
 
-    static List<Size> sizes() {
-        return Size.ALL.stream().filter(size -> size.name().startsWith(ONLY)).toList();
+    static List<SearchConfiguration> sizes() {
+        return SearchConfiguration.ALL.stream()
+                .filter(size -> size.name().startsWith(ONLY))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("sizes")
-    void shouldLoseNothing(Size size) throws Exception {
+    void shouldLoseNothing(SearchConfiguration size) throws Exception {
         // When
         Explorer.Found found = Objects.requireNonNull(FOUND.get(size)).get();
 

@@ -130,8 +130,8 @@ final class Explorer {
     }
 
     private @Nullable String deadEnd(World world) {
-        Healing.End end = Healing.of(world, lost);
-        return end.serves() || end.needsAPerson()
+        RecoveryWithoutFaults.End end = RecoveryWithoutFaults.of(world, lost);
+        return end.serves() || end.isKnownDeadEnd()
                 ? null
                 : "it cannot become healthy again: "
                         + String.join("\n   then ", end.steps())

@@ -33,10 +33,10 @@ class FormerPrimaryTest {
         Scenario scenario = followed();
 
         // When
-        scenario.event(Move.Event.KILLED, "v").release();
+        scenario.event(Move.Event.KILLED, "v").unblock();
 
         // Then
-        Healing.End end = scenario.healed("v");
+        RecoveryWithoutFaults.End end = scenario.healed("v");
         String told = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
         assertThat(end.world().violation).as(told).isNull();
         assertThat(end.serves()).as(told).isTrue();
@@ -51,7 +51,7 @@ class FormerPrimaryTest {
         // Given
         Scenario scenario =
                 followed().event(Move.Event.KILLED, "v").deposed(RunningTask.State.STOPPED);
-        scenario.release().event(Move.Event.STARTS, "w").begin(Task.What.ABANDON, "");
+        scenario.unblock().event(Move.Event.STARTS, "w").begin(Task.What.ABANDON, "");
         World start = scenario.until(w -> w.etcd.highestEpoch() == 4).world();
         assertThat(start.etcd.open().map(Journal::phase)).contains(RecoveryPhase.REVOKING);
 
@@ -76,7 +76,7 @@ class FormerPrimaryTest {
         scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "");
         scenario.until(w -> !w.nodes[1].standby).event(Move.Event.KILLED, "w").run();
         scenario.begin(Task.What.ABANDON, "").run();
-        scenario.event(Move.Event.PREPARED, "p").hold("TOPOLOGY");
+        scenario.event(Move.Event.PREPARED, "p").block("TOPOLOGY");
         scenario.begin(Task.What.RESUME, "").run();
         assertThat(scenario.world().nodes[0].log.markedIn(3)).as(scenario.told()).isTrue();
         return scenario;

@@ -99,6 +99,6 @@ class HistoriesTest {
                         .rules(3)
                         .switchovers(2)
                         .suspicions(2);
-        return World.of(new Cluster(setup, TaskExecution.Book.forgetful()), budget);
+        return World.of(new Cluster(setup, TaskExecution.Cache.forgetful()), budget);
     }
 }

@@ -71,8 +71,8 @@ final class Invariants {
      */
     private static boolean leads(Cluster site, Etcd store) {
         return store.open()
-                .map(open -> !open.gives() && !open.awaits())
-                .orElse(!site.spec.isFar(store.topology().primary()));
+                .map(open -> !open.handingOverSite() && !open.awaitingBaton())
+                .orElse(!site.spec.isRemote(store.topology().primary()));
     }
 
     private static void check(World world, Topology topology) {

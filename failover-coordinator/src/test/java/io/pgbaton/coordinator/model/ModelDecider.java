@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
@@ -68,7 +68,7 @@ final class ModelDecider {
     }
 
     private static boolean suspecting(World world) {
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             if (world.decides(proc) && proc.execution().task().what() == Task.What.SUSPECT) {
                 return true;
             }
@@ -130,13 +130,13 @@ final class ModelDecider {
 
     private static void rules(World world, List<Task> tasks) {
         if (serves(world, world.primary())) {
-            for (DurabilityRule next : Rules.possible(world)) {
+            for (QuorumRule next : Rules.possible(world)) {
                 tasks.add(change(world, next));
             }
         }
     }
 
-    private static Task change(World world, DurabilityRule next) {
+    private static Task change(World world, QuorumRule next) {
         List<String> rule = new ArrayList<>();
         rule.add(Integer.toString(next.n()));
         rule.addAll(next.voters());
@@ -148,7 +148,7 @@ final class ModelDecider {
      */
     private static boolean free(World world) {
         int running = 0;
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             Task.What what = proc.execution().task().what();
             if (world.decides(proc)
                     && (what == Task.What.REPAIR || what == Task.What.FENCE_STRAY)) {
@@ -208,7 +208,7 @@ final class ModelDecider {
     }
 
     static boolean runs(World world, int node) {
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             if (world.decides(proc)
                     && proc.execution().task().node().equals(world.cluster.name(node))) {
                 return true;
@@ -249,7 +249,7 @@ final class ModelDecider {
                                             || otherWay(world, evidence, needed(open))
                                     ? Task.What.ABANDON
                                     : Task.What.RESUME);
-            case NextStep.Replace r ->
+            case NextStep.FailOver r ->
                     otherWay(world, evidence, topology.primary())
                             ? Optional.of(task(world, Task.What.RECOVER, "", List.of(), true))
                             : Optional.empty();
@@ -263,7 +263,7 @@ final class ModelDecider {
         }
         return setup.has(Fix.UNFOLLOWED_GIVEN_BACK)
                 ? NextStep.UNFOLLOWED.plusNanos(1)
-                : NextStep.IN_VAIN.plusNanos(1);
+                : NextStep.STALL_TIMEOUT.plusNanos(1);
     }
 
     private static Optional<Task> goesOn(World world, Task.What what) {
@@ -297,7 +297,7 @@ final class ModelDecider {
                                         evidence)
                                 .isPresent()
                 || world.cluster.setup.has(Fix.UNFOLLOWED_GIVEN_BACK)
-                        && NextEpochOption.back(
+                        && NextEpochOption.rollBackToOldPrimary(
                                         world.cluster.spec,
                                         world.etcd.topology(),
                                         world.etcd.epochs(),
@@ -316,7 +316,7 @@ final class ModelDecider {
         Topology topology = world.etcd.topology();
         boolean legal = otherWay(world, topology, evidence, without);
         if (!legal && !world.cluster.setup.has(Fix.MAJORITY)) {
-            for (DurabilityRule weaker : Ports.weaker(topology.rule())) {
+            for (QuorumRule weaker : CallResponses.weaker(topology.rule())) {
                 legal |= otherWay(world, topology.withRule(weaker, ""), evidence, without);
             }
         }
@@ -325,7 +325,7 @@ final class ModelDecider {
 
     private static boolean otherWay(
             World world, Topology topology, Evidence evidence, String without) {
-        return DryCheck.automatic(
+        return DryCheck.checkAutomatic(
                         world.cluster.spec,
                         Quorum.rules(topology, world.etcd.epochs()),
                         evidence,

@@ -32,7 +32,7 @@ class ModelDeciderTest {
         // When
         World world =
                 World.of(
-                        new Cluster(FOUR.notAdopted(), TaskExecution.Book.remembering()),
+                        new Cluster(FOUR.notAdopted(), TaskExecution.Cache.remembering()),
                         Budget.epochs(2));
 
         // Then

@@ -30,7 +30,7 @@ final class ModelHistory {
      * @param violation the violation that occurred, or null
      * @param serves whether the cluster recovered, so that its primary acknowledges commits
      * @param whole whether every node follows that primary
-     * @param needsAPerson see {@link Healing.End#needsAPerson}
+     * @param needsAPerson see {@link RecoveryWithoutFaults.End#isKnownDeadEnd}
      */
     record End(
             @Nullable String violation,
@@ -71,12 +71,12 @@ final class ModelHistory {
                 return new End(world.violation, false, false, false, trace, world, List.of());
             }
         }
-        Healing.End end = Healing.of(world, Set.of());
+        RecoveryWithoutFaults.End end = RecoveryWithoutFaults.of(world, Set.of());
         return new End(
                 end.world().violation,
                 end.serves(),
-                end.whole(),
-                end.needsAPerson(),
+                end.allFollow(),
+                end.isKnownDeadEnd(),
                 trace,
                 end.world(),
                 end.moves());
@@ -180,10 +180,10 @@ final class ModelHistory {
     }
 
     private @Nullable Move answer(boolean late) {
-        if (world.procs.isEmpty()) {
+        if (world.tasks.isEmpty()) {
             return null;
         }
-        RunningTask proc = world.procs.get(random.nextInt(world.procs.size()));
+        RunningTask proc = world.tasks.get(random.nextInt(world.tasks.size()));
         List<Call> calls = proc.calls();
         Call call = calls.get(random.nextInt(calls.size()));
         return new Move.Answer(proc.id(), call, late && waits(proc, call), false, 0);
@@ -194,7 +194,7 @@ final class ModelHistory {
                 && call instanceof Call.Query query
                 && proc.has(query.session())
                 && query.waits()
-                && Ports.answer(world, proc, call, false, 0) == null;
+                && CallResponses.answer(world, proc, call, false, 0) == null;
     }
 
     private @Nullable Move begin() {
@@ -206,6 +206,6 @@ final class ModelHistory {
             return null;
         }
         Task task = tasks.get(random.nextInt(tasks.size()));
-        return new Move.Begin(task, random.nextInt(Ports.variants(world, task.what())));
+        return new Move.Begin(task, random.nextInt(CallResponses.variants(world, task.what())));
     }
 }

@@ -31,7 +31,7 @@ final class ModelServer {
     }
 
     /** The behavior of a statement that waits for a condition, when its wait times out. */
-    enum Patience {
+    enum OnTimeout {
         /** The statement does not wait. */
         NONE,
         /** The statement returns its current result, and the step continues. */
@@ -46,7 +46,7 @@ final class ModelServer {
      * @param effect executes the statement and returns its result, or null if its condition is not
      *     yet true
      */
-    record Statement(Sort sort, Patience patience, Effect effect) {}
+    record Statement(Sort sort, OnTimeout patience, Effect effect) {}
 
     /** The effect of a statement on a node. */
     @FunctionalInterface
@@ -178,19 +178,19 @@ final class ModelServer {
     }
 
     static Statement look(Effect effect) {
-        return new Statement(Sort.LOOK, Patience.NONE, effect);
+        return new Statement(Sort.LOOK, OnTimeout.NONE, effect);
     }
 
-    static Statement waits(Patience patience, Effect effect) {
+    static Statement waits(OnTimeout patience, Effect effect) {
         return new Statement(Sort.LOOK, patience, effect);
     }
 
     static Statement quiet(Effect effect) {
-        return new Statement(Sort.QUIET, Patience.NONE, effect);
+        return new Statement(Sort.QUIET, OnTimeout.NONE, effect);
     }
 
     static Statement loud(Effect effect) {
-        return new Statement(Sort.LOUD, Patience.NONE, effect);
+        return new Statement(Sort.LOUD, OnTimeout.NONE, effect);
     }
 
     private static @Nullable Statement sites(String sql) {
@@ -206,7 +206,8 @@ final class ModelServer {
                     s ->
                             Reply.is(
                                     s.state().standby
-                                            && SiteLooks.batons(s.world.cluster, s.state().log)
+                                            && SiteObservations.batons(
+                                                            s.world.cluster, s.state().log)
                                                     .contains(baton)));
         }
         return null;
@@ -235,7 +236,7 @@ final class ModelServer {
 
     /** Returns whether no other task has a control session on the node, and so holds its lock. */
     private static boolean isFree(Sent s) {
-        for (RunningTask other : s.world.procs) {
+        for (RunningTask other : s.world.tasks) {
             for (String session : other.execution().sessions) {
                 if (other.id() != s.proc.id()
                         && other.has(session)
@@ -268,7 +269,7 @@ final class ModelServer {
             return look(s -> Reply.row("paused,delays", s.state().pauseAsked ? "t" : "f", "f"));
         }
         if (sql.contains("as receivers")) {
-            return waits(Patience.FAILS, ModelServer::handshake);
+            return waits(OnTimeout.FAILS, ModelServer::handshake);
         }
         if (sql.contains("as received")) {
             return look(
@@ -279,20 +280,20 @@ final class ModelServer {
                     s -> Reply.row("system,version,delayed,replayed", "7", "170011", "f", end(s)));
         }
         if (sql.contains("greatest(pg_last_wal_receive_lsn()")) {
-            return look(s -> Logs.position(s.state().log, truly(s)));
+            return look(s -> WalResponses.position(s.state().log, reportsMarkersTruthfully(s)));
         }
         if (sql.equals("IDENTIFY_SYSTEM")) {
             return look(s -> Reply.row("timeline", Integer.toString(s.state().log.timeline)));
         }
         if (sql.startsWith("TIMELINE_HISTORY")) {
             int timeline = Integer.parseInt(sql.substring(sql.indexOf(' ') + 1));
-            return look(s -> Reply.row("content", Logs.history(s.state().log, timeline)));
+            return look(s -> Reply.row("content", WalResponses.history(s.state().log, timeline)));
         }
         if (sql.contains("from pgbaton.epoch")) {
-            return look(s -> Logs.markers(s.state().log, truly(s)));
+            return look(s -> WalResponses.markers(s.state().log, reportsMarkersTruthfully(s)));
         }
         if (sql.contains("as segment")) {
-            return waits(Patience.ANSWERS, ModelServer::seen);
+            return waits(OnTimeout.ANSWERS, ModelServer::seen);
         }
         Matcher promote = PROMOTE.matcher(sql);
         return promote.matches() ? loud(s -> promote(s, promote.group(1))) : null;
@@ -306,7 +307,7 @@ final class ModelServer {
      * Returns whether markers are reported truthfully. If not, a repair can compare only timeline
      * numbers and LSNs.
      */
-    private static boolean truly(Sent s) {
+    private static boolean reportsMarkersTruthfully(Sent s) {
         return s.has(Fix.MARKERS_COMPARED) || s.proc.execution().task().what() != Task.What.REPAIR;
     }
 

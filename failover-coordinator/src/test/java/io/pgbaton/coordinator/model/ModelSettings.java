@@ -49,7 +49,7 @@ final class ModelSettings {
                     node.fileUpstream = new Node.Upstream(node.fileUpstream.conninfo(), value);
             case "synchronous_standby_names" -> {
                 if (!standstill(s) || s.has(Fix.STANDSTILL_FENCES)) {
-                    node.fileNames = Names.parse(value);
+                    node.fileNames = SyncStandbyNames.parse(value);
                 }
             }
             case "default_transaction_read_only" -> node.fileReadOnly = value.equals("on");
@@ -126,7 +126,7 @@ final class ModelSettings {
         }
         if (sql.startsWith("select current_setting('primary_conninfo') = ''")) {
             return ModelServer.waits(
-                    ModelServer.Patience.FAILS,
+                    ModelServer.OnTimeout.FAILS,
                     s ->
                             s.state().upstream.conninfo().isEmpty()
                                             || s.state().fileUpstream.conninfo().isEmpty()
@@ -150,7 +150,7 @@ final class ModelSettings {
             String wanted = names.group(1);
             boolean writable = sql.contains("default_transaction_read_only");
             return ModelServer.waits(
-                    ModelServer.Patience.FAILS,
+                    ModelServer.OnTimeout.FAILS,
                     s -> {
                         Node node = s.state();
                         boolean postmaster =

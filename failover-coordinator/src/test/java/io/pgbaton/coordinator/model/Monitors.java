@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
@@ -23,14 +23,15 @@ final class Monitors {
     private Monitors() {}
 
     static Evidence see(World world) {
-        Map<String, Map<String, Sighting>> all = new TreeMap<>();
+        Map<String, Map<String, AgedObservation>> all = new TreeMap<>();
         for (int i = 0; i < world.nodes.length; i++) {
             if (!world.cluster.has(i)) {
                 continue;
             }
-            Map<String, Sighting> sightings = new TreeMap<>();
+            Map<String, AgedObservation> sightings = new TreeMap<>();
             for (String vantage : WorldSetup.VANTAGES) {
-                sightings.put(vantage, new Sighting(observed(world, i, vantage), Duration.ZERO));
+                sightings.put(
+                        vantage, new AgedObservation(observed(world, i, vantage), Duration.ZERO));
             }
             all.put(world.cluster.name(i), sightings);
         }

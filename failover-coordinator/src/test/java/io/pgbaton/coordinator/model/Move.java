@@ -79,8 +79,8 @@ sealed interface Move {
         @Override
         public boolean happen(World world) {
             RunningTask proc = world.proc(proc());
-            world.turn(proc.site());
-            Reply reply = Ports.answer(world, proc, call, late, variant);
+            world.selectSite(proc.site());
+            Reply reply = CallResponses.answer(world, proc, call, late, variant);
             if (reply == null) {
                 return false;
             }
@@ -113,7 +113,7 @@ sealed interface Move {
                 if (changes(next)) {
                     world.replace(now);
                 }
-                Reply reply = Ports.answer(world, now, next, false, 0);
+                Reply reply = CallResponses.answer(world, now, next, false, 0);
                 if (reply == null) {
                     return now;
                 }
@@ -160,7 +160,7 @@ sealed interface Move {
         private static boolean ready(World world, RunningTask proc, Call call) {
             boolean waits =
                     call instanceof Call.Ping || call instanceof Call.Query query && query.waits();
-            return !waits || Ports.answer(world, proc, call, false, 0) != null;
+            return !waits || CallResponses.answer(world, proc, call, false, 0) != null;
         }
 
         @Override
@@ -174,7 +174,7 @@ sealed interface Move {
         @Override
         public boolean happen(World world) {
             world.budget = world.budget.leases(world.budget.leases() - 1);
-            world.depose(fate);
+            world.loseLease(fate);
             return true;
         }
 
@@ -193,7 +193,7 @@ sealed interface Move {
     record Begin(Task task, int variant) implements Move {
         @Override
         public boolean happen(World world) {
-            world.turn(task.cluster());
+            world.selectSite(task.cluster());
             Budget budget = world.budget;
             if (task.what() == Task.What.SWITCH_OVER || task.what() == Task.What.GIVE) {
                 world.budget = budget.switchovers(budget.switchovers() - 1);
@@ -218,7 +218,7 @@ sealed interface Move {
     record At(Cluster site, Move move) implements Move {
         @Override
         public boolean happen(World world) {
-            world.turn(site);
+            world.selectSite(site);
             return move.happen(world);
         }
 
@@ -259,7 +259,7 @@ sealed interface Move {
                 return true;
             }
             if (!world.cluster.setup.copies()
-                    || world.stranger != null
+                    || world.impostorCopy != null
                     || world.budget.drops() == 0) {
                 return false;
             }
@@ -279,7 +279,7 @@ sealed interface Move {
         @Override
         public boolean happen(World world) {
             boolean stops =
-                    world.etcd.open().filter(Journal::gives).isPresent()
+                    world.etcd.open().filter(Journal::handingOverSite).isPresent()
                             && world.nodes[world.primary()].up;
             if (stops) {
                 world.kill(world.primary());

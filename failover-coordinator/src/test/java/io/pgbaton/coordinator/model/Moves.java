@@ -56,7 +56,7 @@ final class Moves {
      * @return whether a move was made
      */
     static boolean withoutFaults(World world, boolean late, Predicate<Move> happens) {
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             for (Call call : proc.calls()) {
                 if (happens.test(new Move.Answer(proc.id(), call, late, false, 0))) {
                     return true;
@@ -84,7 +84,7 @@ final class Moves {
             if (choice == Choice.IN_TURN && isReadByNobody(task)) {
                 continue;
             }
-            for (int i = 0; i < Ports.variants(world, task.what()); i++) {
+            for (int i = 0; i < CallResponses.variants(world, task.what()); i++) {
                 attempt(new Move.Begin(task, i));
             }
         }
@@ -179,7 +179,7 @@ final class Moves {
     private void leases(UnaryOperator<Move> where) {
         if (world.budget.leases() > 0) {
             attempt(where.apply(new Move.LeaseLost(RunningTask.State.STOPPED)));
-            if (unaware && !world.procs.isEmpty()) {
+            if (unaware && !world.tasks.isEmpty()) {
                 attempt(where.apply(new Move.LeaseLost(RunningTask.State.GOES_ON)));
             }
         }
@@ -187,7 +187,7 @@ final class Moves {
 
     private boolean answers() {
         boolean any = false;
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             boolean turn = false;
             for (Call call : proc.calls()) {
                 boolean free =
@@ -212,7 +212,7 @@ final class Moves {
         if (!free && world.budget.delays() == 0) {
             return;
         }
-        for (RunningTask proc : world.procs) {
+        for (RunningTask proc : world.tasks) {
             if (proc.state() == RunningTask.State.STOPPED) {
                 continue;
             }
@@ -222,7 +222,8 @@ final class Moves {
                                 || call instanceof Call.Query query
                                         && proc.has(query.session())
                                         && query.waits();
-                boolean waits = mayWait && Ports.answer(scratch, proc, call, false, 0) == null;
+                boolean waits =
+                        mayWait && CallResponses.answer(scratch, proc, call, false, 0) == null;
                 if (waits) {
                     attempt(new Move.Answer(proc.id(), call, true, !free, 0));
                 }

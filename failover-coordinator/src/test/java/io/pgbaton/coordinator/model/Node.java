@@ -46,13 +46,13 @@ final class Node implements Cloneable {
     // --- the configuration files
     String promised = "";
     Upstream fileUpstream = Upstream.NONE;
-    Names fileNames;
+    SyncStandbyNames fileNames;
     boolean fileReadOnly;
 
     // --- the postmaster
     boolean reloadAsked;
     Upstream upstream = Upstream.NONE;
-    Names names;
+    SyncStandbyNames names;
     boolean readOnly;
 
     // --- the startup process of a standby
@@ -72,7 +72,7 @@ final class Node implements Cloneable {
      * The {@code synchronous_standby_names} that the walsender has loaded, or null if there is no
      * walsender.
      */
-    @Nullable Names senderNames;
+    @Nullable SyncStandbyNames senderNames;
 
     /**
      * The WAL position up to which the walsender sends before it reloads its configuration, or null
@@ -88,7 +88,7 @@ final class Node implements Cloneable {
     /** The cached hash of the node's state, or 0 if it must be computed. */
     private long hash;
 
-    Node(Wal log, Names names) {
+    Node(Wal log, SyncStandbyNames names) {
         this.log = log;
         this.fileNames = names;
         this.names = names;

@@ -114,7 +114,7 @@ final class NodeEvents {
         int fewest = Integer.MAX_VALUE;
         for (int i = 0; i < world.nodes.length; i++) {
             Node standby = world.nodes[i];
-            Names names = standby.senderNames;
+            SyncStandbyNames names = standby.senderNames;
             if (standby.from == primary
                     && names != null
                     && names.has(world.cluster.name(i))

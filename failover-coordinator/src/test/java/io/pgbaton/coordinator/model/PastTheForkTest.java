@@ -25,16 +25,16 @@ class PastTheForkTest {
 
         // When
         scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.SEALING);
-        scenario.hold("postmaster reads its files: w").until(w -> w.nodes[1].log.markedIn(2));
+        scenario.block("postmaster reads its files: w").until(w -> w.nodes[1].log.markedIn(2));
         scenario.deposed(RunningTask.State.STOPPED);
-        scenario.hold("repoint-w w: alter system set pgbaton.promised");
+        scenario.block("repoint-w w: alter system set pgbaton.promised");
         scenario.begin(Task.What.RESUME, "").run();
-        scenario.release().hold("repoint-w").until(w -> w.nodes[2].log.markedIn(2));
-        scenario.release().run();
+        scenario.unblock().block("repoint-w").until(w -> w.nodes[2].log.markedIn(2));
+        scenario.unblock().run();
 
         // Then
-        Healing.End end = scenario.healed();
+        RecoveryWithoutFaults.End end = scenario.healed();
         assertThat(end.serves()).as(scenario.told()).isTrue();
-        assertThat(end.whole()).as(scenario.told()).isTrue();
+        assertThat(end.allFollow()).as(scenario.told()).isTrue();
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
@@ -26,7 +26,7 @@ record PortStore(Function<Call, Reply> port) implements Store {
     }
 
     @Override
-    public OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         List<Call.Write> writes = changes.stream().map(PortStore::write).toList();
         long token = fence == null ? 0 : fence.token();
         Call call = new Call.Commit(Run.thread(), token, writes);

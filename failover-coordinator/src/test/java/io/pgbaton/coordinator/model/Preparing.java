@@ -17,9 +17,9 @@ final class Preparing {
 
     /** Prepares and starts a node. Returns false if the node has to wait. */
     static boolean prepare(World world, int node) {
-        world.turn(world.cluster.siteOf(node));
+        world.selectSite(world.cluster.siteOf(node));
         if (!world.cluster.setup.has(Fix.PREPARE_HEEDS_PROMISE)) {
-            return literally(world, node, world.primary());
+            return ignoringPromise(world, node, world.primary());
         }
         if (!world.etcd.adopted()) {
             world.change(node).start();
@@ -33,16 +33,16 @@ final class Preparing {
                         Promise.parse(now.promised),
                         now.standby || undone,
                         true);
-        Preparation.Known known = known(world);
+        Preparation.EtcdState known = known(world);
         Preparation usual = Preparation.of(self, known);
         return switch (world.farEtcd == null ? usual : amended(world, node, self, known, usual)) {
-            case Preparation.AsItIs start -> {
+            case Preparation.StartUnchanged start -> {
                 world.change(node).standby |= undone;
                 world.change(node).start();
                 yield true;
             }
             case Preparation.Wait wait -> false;
-            case Preparation.Follow(String primary, Epoch epoch, boolean cloneOnly) ->
+            case Preparation.BecomeStandby(String primary, Epoch epoch, boolean cloneOnly) ->
                     follow(world, node, world.cluster.index(primary), epoch, cloneOnly);
         };
     }
@@ -51,21 +51,22 @@ final class Preparing {
             World world,
             int node,
             Preparation.Node self,
-            Preparation.Known known,
+            Preparation.EtcdState known,
             Preparation usual) {
-        return new SitePreparation(world.cluster.spec, known, SiteLooks.record(world))
+        return new SitePreparation(world.cluster.spec, known, SiteObservations.record(world))
                 .of(
                         usual,
                         self,
                         new SitePreparation.Data(world.nodes[node].log.timeline, true),
-                        asked -> SiteLooks.words(world, asked));
+                        asked -> SiteObservations.words(world, asked));
     }
 
-    private static Preparation.Known known(World world) {
+    private static Preparation.EtcdState known(World world) {
         Journal open = world.etcd.open().orElse(null);
-        boolean unsealed = open != null && open.markedBy(world.etcd.topology().rule()).isPresent();
+        boolean unsealed =
+                open != null && open.markerRule(world.etcd.topology().rule()).isPresent();
         boolean told = !unsealed || world.cluster.setup.has(Fix.UNSEALED_REJOINED);
-        return new Preparation.Known(
+        return new Preparation.EtcdState(
                 world.etcd.topology(),
                 open,
                 told ? world.etcd.refusal().orElse(null) : null,
@@ -76,7 +77,7 @@ final class Preparing {
      * Prepares a node without the fix for V1: follows the topology in etcd, whatever the node has
      * promised.
      */
-    private static boolean literally(World world, int node, int primary) {
+    private static boolean ignoringPromise(World world, int node, int primary) {
         if (node == primary) {
             world.change(node).start();
             return true;
@@ -91,7 +92,7 @@ final class Preparing {
     private static boolean follow(
             World world, int node, int primary, Epoch epoch, boolean cloneOnly) {
         Node source = world.nodes[primary];
-        boolean rebuilt = cloneOnly || !unrewound(world.nodes[node].log, source.log);
+        boolean rebuilt = cloneOnly || !rewindFindsNothing(world.nodes[node].log, source.log);
         if (rebuilt && (!source.up || source.standby || !world.reaches(world.cluster, primary))) {
             return false;
         }
@@ -117,12 +118,13 @@ final class Preparing {
      * Returns whether pg_rewind would find nothing to do. It compares only timelines and LSNs, so
      * it confuses two WAL histories that branched off a third one at the same position (V11).
      */
-    private static boolean unrewound(Wal own, Wal source) {
+    private static boolean rewindFindsNothing(Wal own, Wal source) {
         return switch (source.toStandby(own)) {
             case GOES_ON -> true;
             case REFUSED -> false;
             case MIXED ->
-                    Logs.history(own, own.timeline).equals(Logs.history(source, own.timeline));
+                    WalResponses.history(own, own.timeline)
+                            .equals(WalResponses.history(source, own.timeline));
         };
     }
 }

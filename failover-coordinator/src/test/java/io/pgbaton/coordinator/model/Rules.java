@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.RulePlan;
@@ -23,9 +23,9 @@ final class Rules {
      * may or may not count as gone. The cluster file may also change, which counts as an external
      * event: it may raise or lower n by one, or make one voter non-promotable.
      */
-    static Set<DurabilityRule> possible(World world) {
+    static Set<QuorumRule> possible(World world) {
         Topology topology = world.etcd.topology();
-        Set<DurabilityRule> rules = new LinkedHashSet<>();
+        Set<QuorumRule> rules = new LinkedHashSet<>();
         if (topology.pending() != null) {
             planned(world, world.cluster.spec, Set.of()).ifPresent(rules::add);
         } else if (world.budget.rules() > 0) {
@@ -38,21 +38,21 @@ final class Rules {
     }
 
     /** Returns the rule change that is due after all nodes have had time to come back. */
-    static Optional<DurabilityRule> due(World world) {
+    static Optional<QuorumRule> due(World world) {
         Topology topology = world.etcd.topology();
-        boolean named = topology.rule().names().matches(world.nodes[world.primary()].names.text());
+        boolean named =
+                topology.rule().standbyNames().matches(world.nodes[world.primary()].names.text());
         return planned(world, world.cluster.spec, absent(world))
                 .or(() -> named ? Optional.empty() : Optional.of(topology.rule()));
     }
 
-    private static Optional<DurabilityRule> planned(
-            World world, ClusterSpec file, Set<String> gone) {
+    private static Optional<QuorumRule> planned(World world, ClusterSpec file, Set<String> gone) {
         return RulePlan.next(file, world.etcd.topology(), streaming(world), gone, Set.of());
     }
 
     /**
-     * Returns the streaming standbys as {@code RuleKeeping} counts them: voters through any slot,
-     * and other nodes only through this epoch's slot.
+     * Returns the streaming standbys as {@code QuorumRuleMaintenance} counts them: voters through
+     * any slot, and other nodes only through this epoch's slot.
      */
     private static Set<String> streaming(World world) {
         Set<String> voters = voters(world);
@@ -76,7 +76,7 @@ final class Rules {
 
     private static Set<String> voters(World world) {
         Set<String> voters = new TreeSet<>();
-        List<DurabilityRule> rules = world.etcd.topology().rules();
+        List<QuorumRule> rules = world.etcd.topology().rules();
         rules.forEach(rule -> voters.addAll(rule.voters()));
         return voters;
     }

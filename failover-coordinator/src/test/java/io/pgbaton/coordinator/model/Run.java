@@ -76,16 +76,16 @@ final class Run {
     private final Set<Thread> heldUp = new HashSet<>();
 
     private @Nullable String result;
-    private Looks looks = NO_LOOK;
+    private ImmediateReplies looks = NO_LOOK;
 
     /** Responds to a query immediately, or returns null to make its thread wait. */
     @FunctionalInterface
-    interface Looks {
+    interface ImmediateReplies {
         @Nullable Reply at(Call.Query query);
     }
 
     /** Responds to no query immediately, so that every thread waits. */
-    static final Looks NO_LOOK = query -> null;
+    static final ImmediateReplies NO_LOOK = query -> null;
 
     /** A thread that is waiting for the model's response. */
     private static final class Waiting {
@@ -153,7 +153,7 @@ final class Run {
      *
      * @param atOnce responds immediately to queries in the meantime
      */
-    void deliver(String thread, Reply reply, Looks atOnce) {
+    void deliver(String thread, Reply reply, ImmediateReplies atOnce) {
         looks = atOnce;
         Waiting at = waiting.remove(thread);
         if (at == null) {

@@ -32,7 +32,8 @@ final class Scenario {
      * faults.
      */
     static Scenario in(WorldSetup setup) {
-        return new Scenario(World.of(new Cluster(setup, TaskExecution.Book.remembering()), PLENTY));
+        return new Scenario(
+                World.of(new Cluster(setup, TaskExecution.Cache.remembering()), PLENTY));
     }
 
     /** Returns a scenario that continues from the final state of another history. */
@@ -43,14 +44,14 @@ final class Scenario {
     }
 
     /** Blocks, from now on, every move whose text contains all of these words. */
-    Scenario hold(String... words) {
+    Scenario block(String... words) {
         List<String> all = List.of(words);
         held.add(text -> all.stream().allMatch(text::contains));
         return this;
     }
 
     /** Unblocks all moves. */
-    Scenario release() {
+    Scenario unblock() {
         held.clear();
         return this;
     }
@@ -90,15 +91,15 @@ final class Scenario {
     }
 
     /** Starts the last task of this kind that the decider may start, if there is one. */
-    Scenario tries(Task.What what) {
-        return tries(what, "");
+    Scenario beginIfAllowed(Task.What what) {
+        return beginIfAllowed(what, "");
     }
 
     /**
      * Starts the last task of this kind for this node that the decider may start, if there is one.
      * An empty name matches any node.
      */
-    Scenario tries(Task.What what, String node) {
+    Scenario beginIfAllowed(Task.What what, String node) {
         SiteDecider.mayBegin(world).stream()
                 .filter(task -> task.cluster() == world.cluster && task.what() == what)
                 .filter(task -> node.isEmpty() || task.node().equals(node))
@@ -206,8 +207,9 @@ final class Scenario {
     }
 
     /** Stops the faults and lets the cluster recover. The given nodes never come back. */
-    Healing.End healed(String... lost) {
-        return Healing.of(world, Set.copyOf(List.of(lost).stream().map(this::index).toList()));
+    RecoveryWithoutFaults.End healed(String... lost) {
+        return RecoveryWithoutFaults.of(
+                world, Set.copyOf(List.of(lost).stream().map(this::index).toList()));
     }
 
     String told() {

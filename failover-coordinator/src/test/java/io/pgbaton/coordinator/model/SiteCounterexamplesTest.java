@@ -28,10 +28,14 @@ class SiteCounterexamplesTest {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
-                    s.hold("flushes", ": v").hold("flushes", ": w").hold("flushes", ": y");
-                    s.at("a").tries(Task.What.GIVE).run().event(Move.Event.KILLED, "p").release();
-                    s.at("a").tries(Task.What.KEEP).run();
-                    s.at("a").tries(Task.What.RESUME).run();
+                    s.block("flushes", ": v").block("flushes", ": w").block("flushes", ": y");
+                    s.at("a")
+                            .beginIfAllowed(Task.What.GIVE)
+                            .run()
+                            .event(Move.Event.KILLED, "p")
+                            .unblock();
+                    s.at("a").beginIfAllowed(Task.What.KEEP).run();
+                    s.at("a").beginIfAllowed(Task.What.RESUME).run();
                     return takenByX(s);
                 };
 
@@ -48,10 +52,10 @@ class SiteCounterexamplesTest {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
-                    s.hold("flushes", ": x").hold("flushes", ": y");
-                    s.at("a").tries(Task.What.GIVE).run();
-                    s.at("a").tries(Task.What.KEEP).run();
-                    s.at("a").tries(Task.What.RESUME).run().release().run();
+                    s.block("flushes", ": x").block("flushes", ": y");
+                    s.at("a").beginIfAllowed(Task.What.GIVE).run();
+                    s.at("a").beginIfAllowed(Task.What.KEEP).run();
+                    s.at("a").beginIfAllowed(Task.What.RESUME).run().unblock().run();
                     s.cut(true).event(Move.Event.COMMITS, "p").run();
                     return takenByX(s);
                 };
@@ -69,8 +73,11 @@ class SiteCounterexamplesTest {
         // Given
         Function<Scenario, Scenario> history =
                 s -> {
-                    s.at("a").tries(Task.What.GIVE).run().cut(true);
-                    s.at("a").deposed(RunningTask.State.STOPPED).tries(Task.What.RESUME).run();
+                    s.at("a").beginIfAllowed(Task.What.GIVE).run().cut(true);
+                    s.at("a")
+                            .deposed(RunningTask.State.STOPPED)
+                            .beginIfAllowed(Task.What.RESUME)
+                            .run();
                     return takenByX(s);
                 };
 
@@ -84,14 +91,16 @@ class SiteCounterexamplesTest {
         Scenario there = Scenario.in(WorldSetup.twoSites(3)).event(Move.Event.COMMITS, "p");
 
         // When
-        Healing.End first = takenByX(there.at("a").tries(Task.What.GIVE).run()).healed();
-        Scenario back = Scenario.from(first.world()).at("b").tries(Task.What.GIVE).run();
-        Healing.End second = back.at("a").tries(Task.What.TAKE).run().healed();
+        RecoveryWithoutFaults.End first =
+                takenByX(there.at("a").beginIfAllowed(Task.What.GIVE).run()).healed();
+        Scenario back = Scenario.from(first.world()).at("b").beginIfAllowed(Task.What.GIVE).run();
+        RecoveryWithoutFaults.End second =
+                back.at("a").beginIfAllowed(Task.What.TAKE).run().healed();
 
         // Then
-        assertThat(first.whole()).as(first.world().toString()).isTrue();
+        assertThat(first.allFollow()).as(first.world().toString()).isTrue();
         assertThat(first.world().etcd.topology().epoch().number()).isEqualTo(1000);
-        assertThat(second.whole()).as(second.world().toString()).isTrue();
+        assertThat(second.allFollow()).as(second.world().toString()).isTrue();
         assertThat(second.world().etcd.topology().epoch().number()).isEqualTo(2000);
     }
 
@@ -101,21 +110,27 @@ class SiteCounterexamplesTest {
         // Given
         Scenario s =
                 Scenario.in(WorldSetup.twoSites(3))
-                        .hold("promotion takes effect")
-                        .hold("waited enough");
-        takenByX(s.at("a").tries(Task.What.GIVE).run()).event(Move.Event.DIES_PROMOTING, "x");
+                        .block("promotion takes effect")
+                        .block("waited enough");
+        takenByX(s.at("a").beginIfAllowed(Task.What.GIVE).run())
+                .event(Move.Event.DIES_PROMOTING, "x");
 
         // When
-        Healing.End prepared = s.healed();
-        Healing.End unprepared = s.event(Move.Event.STARTS, "x").healed();
+        RecoveryWithoutFaults.End prepared = s.healed();
+        RecoveryWithoutFaults.End unprepared = s.event(Move.Event.STARTS, "x").healed();
 
         // Then
-        assertThat(prepared.whole()).as(prepared.world().toString()).isTrue();
-        assertThat(unprepared.needsAPerson()).as(unprepared.world().toString()).isTrue();
+        assertThat(prepared.allFollow()).as(prepared.world().toString()).isTrue();
+        assertThat(unprepared.isKnownDeadEnd()).as(unprepared.world().toString()).isTrue();
     }
 
     private static Scenario takenByX(Scenario s) {
-        return s.at("b").tries(Task.What.TAKE, "x").run().at("b").tries(Task.What.RESUME).run();
+        return s.at("b")
+                .beginIfAllowed(Task.What.TAKE, "x")
+                .run()
+                .at("b")
+                .beginIfAllowed(Task.What.RESUME)
+                .run();
     }
 
     private static void comesBack(Fix fix, Function<Scenario, Scenario> history, String serving) {
@@ -124,9 +139,9 @@ class SiteCounterexamplesTest {
         assertThat(without.violation()).as(without.told()).contains(LOST);
 
         Scenario with = history.apply(Scenario.in(setup));
-        Healing.End end = with.healed();
+        RecoveryWithoutFaults.End end = with.healed();
         assertThat(with.violation()).as(with.told()).isEmpty();
-        assertThat(end.whole()).as(with.told() + end.steps() + end.world()).isTrue();
+        assertThat(end.allFollow()).as(with.told() + end.steps() + end.world()).isTrue();
         assertThat(end.world().cluster.site).isEqualTo(serving);
     }
 }

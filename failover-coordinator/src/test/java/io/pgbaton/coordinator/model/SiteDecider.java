@@ -7,9 +7,9 @@ import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Baton;
-import io.pgbaton.coordinator.domain.NodeLook;
+import io.pgbaton.coordinator.domain.SiteNodeState;
 import io.pgbaton.coordinator.domain.SiteRole;
-import io.pgbaton.coordinator.domain.SiteSight;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -40,8 +40,8 @@ final class SiteDecider {
         Set<Task> tasks = new LinkedHashSet<>();
         for (Cluster site : world.cluster.sites()) {
             World here = world.at(site);
-            SiteRole fresh = SiteLooks.fresh(here);
-            SiteRole stale = SiteLooks.stale(here);
+            SiteRole fresh = SiteObservations.fresh(here);
+            SiteRole stale = SiteObservations.stale(here);
             mayBegin(here, fresh, tasks);
             if (stale.role() != fresh.role()) {
                 mayBegin(here, stale, tasks);
@@ -94,7 +94,7 @@ final class SiteDecider {
     }
 
     private static void follows(World world, SiteRole standing, Set<Task> tasks) {
-        boolean awaits = world.etcd.open().filter(Journal::awaits).isPresent();
+        boolean awaits = world.etcd.open().filter(Journal::awaitingBaton).isPresent();
         if (awaits) {
             tasks.add(task(world, Task.What.STOP_AWAITING));
         } else if (world.budget.suspicions() > 0 && world.epochLeft()) {
@@ -112,7 +112,8 @@ final class SiteDecider {
         for (String node : all) {
             // The observed promise may be stale, and the other standbys may or may not respond.
             List<Baton> batons =
-                    SiteLooks.batons(world.cluster, world.nodes[world.cluster.index(node)].log);
+                    SiteObservations.batons(
+                            world.cluster, world.nodes[world.cluster.index(node)].log);
             for (Baton baton : batons) {
                 if (baton.canBeTaken(
                         standing.sight().sites(), world.etcd.topology().epoch(), Promise.NONE)) {
@@ -134,9 +135,9 @@ final class SiteDecider {
      * becomes the standby site.
      */
     private static Optional<Task> replaced(World world, SiteRole standing) {
-        return world.etcd.site().replacedIn().compareTo(standing.ours()) > 0
-                ? follow(world, standing.ours())
-                : Optional.of(seen(world, Task.What.REPLACED, "", standing.theirs()));
+        return world.etcd.site().replacedIn().compareTo(standing.ownEpoch()) > 0
+                ? follow(world, standing.ownEpoch())
+                : Optional.of(seen(world, Task.What.REPLACED, "", standing.otherSiteEpoch()));
     }
 
     private static Optional<Task> follow(World world, Epoch above) {
@@ -150,7 +151,7 @@ final class SiteDecider {
                                 List.of(),
                                 false,
                                 theirs);
-        return SiteLooks.theirs(world)
+        return SiteObservations.theirs(world)
                 .filter(theirs -> theirs.epoch().compareTo(above) > 0)
                 .map(following);
     }
@@ -178,7 +179,7 @@ final class SiteDecider {
         if (world.farEtcd == null) {
             return ModelDecider.next(world, stuck);
         }
-        SiteRole standing = SiteLooks.fresh(world);
+        SiteRole standing = SiteObservations.fresh(world);
         return switch (standing.role()) {
             case SERVES -> ModelDecider.next(world, stuck);
             case WAITS -> Optional.empty();
@@ -201,8 +202,8 @@ final class SiteDecider {
     }
 
     private static Optional<Task> takes(World world, SiteRole standing) {
-        SiteSight sight = standing.sight();
-        for (Map.Entry<String, NodeLook> node : sight.candidates().entrySet()) {
+        SiteSnapshot sight = standing.sight();
+        for (Map.Entry<String, SiteNodeState> node : sight.candidates().entrySet()) {
             Baton baton = node.getValue().baton();
             if (baton != null
                     && baton.canBeTaken(
@@ -217,7 +218,8 @@ final class SiteDecider {
 
     /** Returns the maintenance tasks that are due at the selected site. */
     static List<Task> keeping(World world) {
-        return world.farEtcd == null || SiteLooks.fresh(world).role() == SiteReport.Role.SERVES
+        return world.farEtcd == null
+                        || SiteObservations.fresh(world).role() == SiteReport.Role.SERVES
                 ? ModelDecider.keeping(world)
                 : fences(world);
     }

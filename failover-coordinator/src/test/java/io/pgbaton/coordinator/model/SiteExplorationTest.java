@@ -21,7 +21,7 @@ class SiteExplorationTest {
     private static final int V = 1;
     private static final int X = 3;
     private static final int Y = 4;
-    private static final Budget MOVE = Budget.epochs(2).beside(1).switchovers(1);
+    private static final Budget MOVE = Budget.epochs(2).concurrentRepairs(1).switchovers(1);
 
     /** The tasks that are unrelated to a site switchover. */
     private static final Set<Task.What> ONE_SITE =
@@ -42,14 +42,20 @@ class SiteExplorationTest {
         QuietLogs.now();
     }
 
-    private static List<Size> sizes() {
+    private static List<SearchConfiguration> sizes() {
         Predicate<Move> staysDown =
                 move -> !is(move, Move.Event.STARTS) && !is(move, Move.Event.PREPARED);
         Predicate<Move> runsOn = move -> !(move instanceof Move.At(Cluster _, Move.Stop _));
         return List.of(
                 race("no fault", MOVE, staysDown),
-                race("a kill of p", MOVE.kills(1), staysDown.and(move -> Size.spares(move, P))),
-                race("a kill of x", MOVE.kills(1), staysDown.and(move -> Size.spares(move, X))),
+                race(
+                        "a kill of p",
+                        MOVE.kills(1),
+                        staysDown.and(move -> SearchConfiguration.killsOnly(move, P))),
+                race(
+                        "a kill of x",
+                        MOVE.kills(1),
+                        staysDown.and(move -> SearchConfiguration.killsOnly(move, X))),
                 race("a lease at a", MOVE.leases(1), staysDown.and(move -> !deposes(move, "b"))),
                 race("a lease at b", MOVE.leases(1), staysDown.and(move -> !deposes(move, "a"))),
                 race(
@@ -57,8 +63,11 @@ class SiteExplorationTest {
                         MOVE.drops(1),
                         staysDown.and(move -> !is(move, Move.Event.LOSES_STREAM))),
                 race("a pause", MOVE.suspicions(1), staysDown),
-                race("a kill of y", MOVE.kills(1), staysDown.and(move -> Size.spares(move, Y))),
-                race("p returns", MOVE.kills(1), move -> Size.spares(move, P)),
+                race(
+                        "a kill of y",
+                        MOVE.kills(1),
+                        staysDown.and(move -> SearchConfiguration.killsOnly(move, Y))),
+                race("p returns", MOVE.kills(1), move -> SearchConfiguration.killsOnly(move, P)),
                 size("a commit", MOVE.commits(1), runsOn.and(move -> !begins(move, ONWARDS))),
                 size(
                         "to the seal",
@@ -69,7 +78,10 @@ class SiteExplorationTest {
                         MOVE.kills(1),
                         staysDown
                                 .and(V_LAGS)
-                                .and(move -> Size.spares(move, P) && !begins(move, AFTERWARDS))),
+                                .and(
+                                        move ->
+                                                SearchConfiguration.killsOnly(move, P)
+                                                        && !begins(move, AFTERWARDS))),
                 race("two leases", MOVE.leases(2), staysDown),
                 race(
                         "a kill, a lease and a cut",
@@ -81,12 +93,14 @@ class SiteExplorationTest {
      * Returns a size that is explored until a site continues with a recovery. The rest is covered
      * by the checks that the cluster recovers.
      */
-    private static Size race(String name, Budget budget, Predicate<Move> considered) {
+    private static SearchConfiguration race(
+            String name, Budget budget, Predicate<Move> considered) {
         return size(name, budget, considered.and(V_LAGS).and(move -> !begins(move, ONWARDS)));
     }
 
-    private static Size size(String name, Budget budget, Predicate<Move> considered) {
-        return new Size(
+    private static SearchConfiguration size(
+            String name, Budget budget, Predicate<Move> considered) {
+        return new SearchConfiguration(
                 "two sites, " + name,
                 WorldSetup.twoSites(2),
                 budget,
@@ -109,10 +123,11 @@ class SiteExplorationTest {
     @Test
     void I15_shouldLoseNothing() {
         // Given
-        List<Size> sizes = sizes().stream().filter(size -> size.name().startsWith(ONLY)).toList();
+        List<SearchConfiguration> sizes =
+                sizes().stream().filter(size -> size.name().startsWith(ONLY)).toList();
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) / 2;
 
-        for (Size size : sizes) {
+        for (SearchConfiguration size : sizes) {
             if (System.nanoTime() - deadline > 0) {
                 System.out.println(size + ": no time is left");
                 continue;

@@ -35,7 +35,7 @@ class SiteHistoriesTest {
                         WorldSetup.twoSites(3));
         List<Cluster> clusters =
                 setups.stream()
-                        .map(setup -> new Cluster(setup, TaskExecution.Book.forgetful()))
+                        .map(setup -> new Cluster(setup, TaskExecution.Cache.forgetful()))
                         .toList();
         Map<String, Integer> ends = new TreeMap<>();
 

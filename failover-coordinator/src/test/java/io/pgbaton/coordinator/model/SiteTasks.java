@@ -6,14 +6,14 @@ import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.domain.Baton;
-import io.pgbaton.coordinator.journal.JournalBook;
-import io.pgbaton.coordinator.journal.SiteBook;
-import io.pgbaton.coordinator.recovery.GivenUp;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.journal.SiteStore;
 import io.pgbaton.coordinator.recovery.Handover;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.SiteTaking;
 import io.pgbaton.coordinator.recovery.SqlFence;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
 import java.util.List;
 import java.util.Objects;
 
@@ -26,25 +26,27 @@ final class SiteTasks {
     private SiteTasks() {}
 
     /** Runs a task to completion, and returns its result. */
-    static Object run(Task task, RecoveryContext context, JournalBook book, PoolPauses pauses)
-            throws NodeException, GivenUp {
+    static Object run(Task task, RecoveryContext context, JournalStore book, PoolPauses pauses)
+            throws NodeException, SwitchoverAborted {
         Sites sites = Objects.requireNonNull(context.spec().sites());
         Handover handover = new Handover(context, book, pauses);
         SiteTaking taking = new SiteTaking(context, book, sites);
-        SiteBook site = book.site();
+        SiteStore site = book.site();
         List<String> seen = task.rule();
         switch (task.what()) {
             case GIVE -> handover.begin(book.topology().orElseThrow(), sites.other(), "the model");
-            case KEEP -> handover.keep(book.open().orElseThrow());
-            case AWAIT -> taking.await(epoch(seen), "asked");
-            case STOP_AWAITING -> site.stopAwaiting();
+            case KEEP -> handover.stayActive(book.openJournal().orElseThrow());
+            case AWAIT -> taking.openWaitingJournal(epoch(seen), "asked");
+            case STOP_AWAITING -> site.deleteBatonWait();
             case TAKE ->
                     taking.claim(new Baton(epoch(seen), sites.here()), task.node())
                             .ifPresent(
-                                    claimed -> taking.take(claimed, seen.subList(1, seen.size())));
+                                    claimed ->
+                                            taking.beginTakeover(
+                                                    claimed, seen.subList(1, seen.size())));
             case REPLACED -> site.record(record -> record.replaced(epoch(seen)));
             case FOLLOW ->
-                    site.follow(
+                    site.adoptOtherSitesTopology(
                             Objects.requireNonNull(task.theirs()),
                             site.record().orElse(SiteRecord.NONE));
             case FENCE_OWN ->

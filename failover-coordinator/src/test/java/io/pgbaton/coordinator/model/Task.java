@@ -1,23 +1,23 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.domain.Veto;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.maintenance.RuleChange;
 import io.pgbaton.coordinator.recovery.Adoption;
 import io.pgbaton.coordinator.recovery.FollowerRepair;
-import io.pgbaton.coordinator.recovery.GivenUp;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.NotRepointed;
 import io.pgbaton.coordinator.recovery.Outcome;
@@ -26,8 +26,8 @@ import io.pgbaton.coordinator.recovery.Recovery;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.SqlFence;
 import io.pgbaton.coordinator.recovery.Switchover;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
 import io.pgbaton.coordinator.recovery.Timing;
-import io.pgbaton.coordinator.upkeep.RuleChange;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -115,25 +115,26 @@ record Task(
     /** Runs the task to completion, and returns its result. */
     String run(Run run) {
         try {
-            JournalBook book =
-                    new JournalBook(
+            JournalStore book =
+                    new JournalStore(
                             run.store(),
                             WorldSetup.CLUSTER,
-                            new Fence(Key.decider(WorldSetup.CLUSTER), token),
+                            new LeaderGuard(Key.decider(WorldSetup.CLUSTER), token),
                             step -> {});
-            book.under(cluster.spec);
+            book.restrictEpochsToSite(cluster.spec);
             book.load();
             Object ended = decide(run, book);
             if (ended instanceof Outcome outcome) {
                 tell(book, outcome);
             }
             return String.valueOf(ended);
-        } catch (NodeException | GivenUp | RuntimeException e) {
+        } catch (NodeException | SwitchoverAborted | RuntimeException e) {
             return e.getClass().getSimpleName() + ": " + e.getMessage();
         }
     }
 
-    private @Nullable Object decide(Run run, JournalBook book) throws NodeException, GivenUp {
+    private @Nullable Object decide(Run run, JournalStore book)
+            throws NodeException, SwitchoverAborted {
         RecoveryContext context = context(run);
         if (what == What.ADOPT) {
             return new Adoption(context, book).adopt();
@@ -144,22 +145,24 @@ record Task(
             case ADOPT -> throw new IllegalStateException("it is adopted");
             case RECOVER -> new Recovery(context, book).begin(topology.primary(), "the model");
             case RESUME -> resume(context, book, run);
-            case ABANDON -> new Recovery(context, book).abandon(book.open().orElseThrow(), "lost");
+            case ABANDON ->
+                    new Recovery(context, book).abandon(book.openJournal().orElseThrow(), "lost");
             case SWITCH_OVER ->
                     new Switchover(context, book, pauses(run))
                             .begin(
-                                    SwitchoverRequest.ask(
+                                    SwitchoverRequest.request(
                                             "1", "the model", node, null, false, WorldSetup.NOW),
                                     new SwitchoverReport(topology.primary(), node, List.of()));
             case REPAIR -> repair(access, topology, book);
-            case CHANGE_RULE -> new RuleChange(access, book).to(topology, next(topology), "asked");
+            case CHANGE_RULE ->
+                    new RuleChange(access, book).changeTo(topology, next(topology), "asked");
             case FENCE_STRAY -> new SqlFence(access).fence(node, () -> true);
             case ARRIVED -> {
-                book.recloned(node);
+                book.removeFromRecloneLists(node);
                 yield "arrived";
             }
             case SUSPECT -> {
-                book.notices().suspicion(suspicion(topology), token);
+                book.notices().writeSuspicion(suspicion(topology), token);
                 yield "suspected";
             }
             case GIVE, KEEP, AWAIT, STOP_AWAITING, TAKE, REPLACED, FOLLOW, FENCE_OWN ->
@@ -170,18 +173,18 @@ record Task(
     /**
      * Stores or clears the refusal as {@code Refusals} does, because {@code node prepare} reads it.
      */
-    private static void tell(JournalBook book, Outcome outcome) {
+    private static void tell(JournalStore book, Outcome outcome) {
         switch (outcome) {
             case Outcome.Sealed sealed -> {
                 if (book.notices().refusal().isPresent()) {
                     book.notices().refusal(null);
                 }
             }
-            case Outcome.GivenUp givenUp -> {}
+            case Outcome.RolledBack givenUp -> {}
             case Outcome.Refused(Veto veto, Map<String, String> nodes) ->
                     refuse(book, book.topology().orElseThrow().epoch().next(), veto, nodes);
             case Outcome.Open(Veto veto, String reason, Map<String, String> nodes) ->
-                    refuse(book, book.open().orElseThrow().epoch(), veto, nodes);
+                    refuse(book, book.openJournal().orElseThrow().epoch(), veto, nodes);
         }
     }
 
@@ -190,7 +193,7 @@ record Task(
      * them.
      */
     private static void refuse(
-            JournalBook book, Epoch epoch, Veto veto, Map<String, String> against) {
+            JournalStore book, Epoch epoch, Veto veto, Map<String, String> against) {
         Map<String, String> nodes = new TreeMap<>();
         against.keySet().forEach(node -> nodes.put(node, ""));
         Refusal refusal = new Refusal(epoch, veto.label(), "", nodes, WorldSetup.NOW);
@@ -203,10 +206,10 @@ record Task(
      * Repairs a standby, and puts it on the reclone list if it has diverged. The real decider does
      * the latter on its main thread.
      */
-    private String repair(NodeAccess access, Topology topology, JournalBook book) {
+    private String repair(NodeAccess access, Topology topology, JournalStore book) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
-        if (objection != null && objection.offLine() && !cluster.spec.isFar(node)) {
-            book.toReclone(topology.epoch(), List.of(node));
+        if (objection != null && objection.diverged() && !cluster.spec.isRemote(node)) {
+            book.markForReclone(topology.epoch(), List.of(node));
         }
         return String.valueOf(objection);
     }
@@ -219,8 +222,8 @@ record Task(
                 List.of(WorldSetup.VANTAGES.getFirst()));
     }
 
-    private Object resume(RecoveryContext context, JournalBook book, Run run) {
-        Journal open = book.open().orElseThrow();
+    private Object resume(RecoveryContext context, JournalStore book, Run run) {
+        Journal open = book.openJournal().orElseThrow();
         return open.kind() == Journal.Kind.SWITCHOVER
                 ? new Switchover(context, book, pauses(run)).resume(open)
                 : new Recovery(context, book).resume(open);
@@ -230,7 +233,7 @@ record Task(
         return new PoolPauses(run.store(), WorldSetup.CLUSTER);
     }
 
-    private DurabilityRule next(Topology topology) {
+    private QuorumRule next(Topology topology) {
         return WorldSetup.rule(
                 topology.epoch().number(),
                 topology.primary(),

@@ -53,7 +53,7 @@ final class TaskExecution {
             Task task, SortedMap<String, Long> heard, List<Call> calls, @Nullable String result) {}
 
     /** The cache of a cluster's executions and their live runs. Not thread-safe. */
-    static final class Book {
+    static final class Cache {
 
         /**
          * The maximum number of live runs to keep. A discarded run is replayed when it is needed
@@ -68,7 +68,7 @@ final class TaskExecution {
         private int size;
         private long runs;
 
-        private Book(boolean remembers) {
+        private Cache(boolean remembers) {
             this.remembers = remembers;
         }
 
@@ -76,15 +76,15 @@ final class TaskExecution {
          * Returns a cache for a search of many states that share executions, so that none is run
          * twice.
          */
-        static Book remembering() {
-            return new Book(true);
+        static Cache remembering() {
+            return new Cache(true);
         }
 
         /**
          * Returns a cache that stores no executions, for a single history that only moves forward.
          */
-        static Book forgetful() {
-            return new Book(false);
+        static Cache forgetful() {
+            return new Cache(false);
         }
 
         /** Returns the initial execution of a task. */
@@ -128,7 +128,7 @@ final class TaskExecution {
     }
 
     private TaskExecution(
-            Book book,
+            Cache book,
             Task task,
             @Nullable TaskExecution before,
             String answered,
@@ -207,10 +207,10 @@ final class TaskExecution {
      * @param proc the task that owns this execution
      */
     TaskExecution after(World world, RunningTask proc, String thread, Reply answer) {
-        Book book = world.cluster.book;
+        Cache book = world.cluster.book;
         Step step = new Step(thread, answer);
         if (!book.remembers) {
-            return run(book, step, query -> Ports.look(world, proc, query));
+            return run(book, step, query -> CallResponses.look(world, proc, query));
         }
         Map<Step, TaskExecution> seen = next;
         if (seen == null) {
@@ -229,7 +229,7 @@ final class TaskExecution {
      * Returns an equal execution that was reached earlier through another order of responses, or
      * else the given one.
      */
-    private static TaskExecution same(Book book, TaskExecution made) {
+    private static TaskExecution same(Cache book, TaskExecution made) {
         Identity identity = new Identity(made.task, made.heard(), made.calls, made.result);
         TaskExecution same = book.known.putIfAbsent(identity, made);
         if (same == null) {
@@ -246,7 +246,7 @@ final class TaskExecution {
         return same;
     }
 
-    private TaskExecution run(Book book, Step step, Run.Looks looks) {
+    private TaskExecution run(Cache book, Step step, Run.ImmediateReplies looks) {
         Run run = live;
         if (run == null) {
             run = replayed(book);
@@ -256,7 +256,7 @@ final class TaskExecution {
         return new TaskExecution(book, task, this, step.thread(), step.reply(), run);
     }
 
-    private Run replayed(Book book) {
+    private Run replayed(Cache book) {
         if (!book.remembers) {
             throw new IllegalStateException("what it has seen at once was not recorded");
         }

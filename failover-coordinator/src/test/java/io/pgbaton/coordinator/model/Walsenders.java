@@ -26,7 +26,7 @@ final class Walsenders {
         List<String> named = named(sql);
         if (sql.startsWith("select application_name from pg_stat_get_wal_senders()")) {
             return ModelServer.waits(
-                    ModelServer.Patience.ANSWERS,
+                    ModelServer.OnTimeout.ANSWERS,
                     s -> {
                         List<List<@Nullable String>> rows = new ArrayList<>();
                         for (String name : named) {
@@ -50,29 +50,29 @@ final class Walsenders {
             List<String> voters = ModelServer.quoted(rule.group(1));
             int n = Integer.parseInt(rule.group(2));
             return ModelServer.waits(
-                    ModelServer.Patience.FAILS,
+                    ModelServer.OnTimeout.FAILS,
                     s -> confirmed(s, voters, n, flushed) ? Reply.is(true) : null);
         }
         if (sql.contains("bool_and(flush_lsn >=")) {
             return ModelServer.waits(
-                    ModelServer.Patience.ANSWERS,
+                    ModelServer.OnTimeout.ANSWERS,
                     s -> s.when(confirmed(s, named, named.size(), flushed)));
         }
         if (sql.contains("state = 'streaming'")) {
             return ModelServer.waits(
-                    ModelServer.Patience.ANSWERS,
+                    ModelServer.OnTimeout.ANSWERS,
                     s -> s.when(named.stream().allMatch(name -> flushed(s, name, 0))));
         }
         Matcher one = ONE.matcher(sql);
         if (sql.startsWith("select exists (select from pg_stat_get_wal_senders()") && one.find()) {
             String name = one.group(1);
             return ModelServer.waits(
-                    ModelServer.Patience.FAILS,
+                    ModelServer.OnTimeout.FAILS,
                     s -> flushed(s, name, flushed) ? Reply.is(true) : null);
         }
         if (sql.contains("sync_priority <> 0")) {
             return ModelServer.waits(
-                    ModelServer.Patience.FAILS, s -> unnamed(s) ? Reply.is(true) : null);
+                    ModelServer.OnTimeout.FAILS, s -> unnamed(s) ? Reply.is(true) : null);
         }
         return null;
     }

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  * the commits that were acknowledged to clients.
  *
  * <p>With two sites, one site is selected: {@link #cluster}, {@link #etcd} and "the decider" refer
- * to it. Each move {@linkplain #turn selects} the site that it applies to.
+ * to it. Each move {@linkplain #selectSite selects} the site that it applies to.
  */
 final class World {
 
-    static final Names NO_STANDBY = Names.parse(StandbyNames.NONE.value());
+    static final SyncStandbyNames NO_STANDBY =
+            SyncStandbyNames.parse(StandbyNames.UNSATISFIABLE.value());
 
     Cluster cluster;
     final Node[] nodes;
@@ -31,9 +32,9 @@ final class World {
     boolean cut;
 
     /** The copy that responds at a node's address, or null if every address points to its node. */
-    @Nullable Copy stranger;
+    @Nullable Copy impostorCopy;
 
-    List<RunningTask> procs;
+    List<RunningTask> tasks;
     Budget budget;
 
     /** The newest acknowledged record of each epoch. */
@@ -55,7 +56,7 @@ final class World {
         this.etcd = etcd;
         this.budget = budget;
         this.acknowledged = acknowledged;
-        this.procs = List.of();
+        this.tasks = List.of();
     }
 
     /** Returns the initial state for the cluster's setup. */
@@ -68,7 +69,8 @@ final class World {
         Etcd etcd = Etcd.adopted(cluster.setup.adopted());
         Wal log = Wal.first("p");
         Node[] nodes = new Node[cluster.size()];
-        Names rule = Names.parse(etcd.topology().rule().names().value());
+        SyncStandbyNames rule =
+                SyncStandbyNames.parse(etcd.topology().rule().standbyNames().value());
         nodes[0] = new Node(log, rule);
         nodes[0].promised = "1_" + etcd.token();
         nodes[0].slots = 1;
@@ -118,15 +120,15 @@ final class World {
 
     World copy() {
         World copy = new World(cluster, nodes.clone(), etcd, budget, acknowledged);
-        copy.procs = procs;
+        copy.tasks = tasks;
         copy.farEtcd = farEtcd;
         copy.cut = cut;
-        copy.stranger = stranger;
+        copy.impostorCopy = impostorCopy;
         return copy;
     }
 
     /** Selects a site. This does not change the modeled state. */
-    void turn(Cluster site) {
+    void selectSite(Cluster site) {
         if (site != cluster) {
             Etcd theirs = Objects.requireNonNull(farEtcd);
             farEtcd = etcd;
@@ -138,7 +140,7 @@ final class World {
     /** Returns a copy in which this site is selected. */
     World at(Cluster site) {
         World copy = copy();
-        copy.turn(site);
+        copy.selectSite(site);
         return copy;
     }
 
@@ -163,7 +165,7 @@ final class World {
      * that address.
      */
     void redirect(int node, @Nullable Copy to) {
-        stranger = to;
+        impostorCopy = to;
         endSessions((proc, at) -> at.equals(cluster.name(node)));
     }
 
@@ -204,7 +206,7 @@ final class World {
 
     private void endSessions(BiPredicate<RunningTask, String> toNode) {
         List<RunningTask> left = new ArrayList<>();
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             RunningTask now = proc;
             for (String session : proc.execution().sessions) {
                 if (now.has(session) && toNode.test(proc, Sessions.nodeOf(session))) {
@@ -213,7 +215,7 @@ final class World {
             }
             left.add(now);
         }
-        procs = left;
+        tasks = left;
         tidy();
     }
 
@@ -221,7 +223,7 @@ final class World {
     int endOthers(int node, int proc, String session) {
         int ended = 0;
         List<RunningTask> all = new ArrayList<>();
-        for (RunningTask other : procs) {
+        for (RunningTask other : tasks) {
             RunningTask now = other;
             for (String id : other.execution().sessions) {
                 boolean self = other.id() == proc && id.equals(session);
@@ -232,19 +234,19 @@ final class World {
             }
             all.add(now);
         }
-        procs = all;
+        tasks = all;
         return ended;
     }
 
     void replace(RunningTask proc) {
-        List<RunningTask> all = new ArrayList<>(procs.size());
-        for (RunningTask old : procs) {
+        List<RunningTask> all = new ArrayList<>(tasks.size());
+        for (RunningTask old : tasks) {
             RunningTask now = old.id() == proc.id() ? proc : old;
             if (!now.calls().isEmpty()) {
                 all.add(now);
             }
         }
-        procs = all;
+        tasks = all;
     }
 
     RunningTask begin(Task task) {
@@ -253,30 +255,30 @@ final class World {
             // reset.
             etcd = etcd.countedAnew();
         }
-        List<RunningTask> all = new ArrayList<>(procs);
+        List<RunningTask> all = new ArrayList<>(tasks);
         int id = 1;
         while (taken(id)) {
             id++;
         }
         RunningTask proc = RunningTask.begin(id, cluster.book.begin(task));
         all.add(proc);
-        procs = all;
+        tasks = all;
         return proc;
     }
 
     /** Removes the tasks that have ended. */
     private void tidy() {
-        List<RunningTask> left = new ArrayList<>(procs.size());
-        for (RunningTask proc : procs) {
+        List<RunningTask> left = new ArrayList<>(tasks.size());
+        for (RunningTask proc : tasks) {
             if (!proc.calls().isEmpty()) {
                 left.add(proc);
             }
         }
-        procs = left;
+        tasks = left;
     }
 
     private boolean taken(int id) {
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             if (proc.id() == id) {
                 return true;
             }
@@ -285,7 +287,7 @@ final class World {
     }
 
     RunningTask proc(int id) {
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             if (proc.id() == id) {
                 return proc;
             }
@@ -294,18 +296,18 @@ final class World {
     }
 
     /** Makes the decider lose its lease to a successor. */
-    void depose(RunningTask.State fate) {
+    void loseLease(RunningTask.State fate) {
         etcd = etcd.elected();
         if (etcd.suspicion().isPresent()) {
             violation = "a suspicion outlives its decider's lease";
         }
-        procs = procs.stream().map(p -> decides(p) ? p.in(fate) : p).toList();
+        tasks = tasks.stream().map(p -> decides(p) ? p.in(fate) : p).toList();
         tidy();
     }
 
     /** Returns whether a task occupies the decider's main thread. */
     boolean busy() {
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             if (proc.busy() && proc.site() == cluster) {
                 return true;
             }
@@ -315,7 +317,7 @@ final class World {
 
     /** Returns whether the decider is running a task that writes to etcd. */
     private boolean writes() {
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             if (decides(proc) && proc.execution().task().what().writes()) {
                 return true;
             }
@@ -329,8 +331,8 @@ final class World {
 
     long hash() {
         long h = StateHash.of(stores(), budget.hash());
-        if (stranger != null) {
-            h = StateHash.of(h, stranger.hash());
+        if (impostorCopy != null) {
+            h = StateHash.of(h, impostorCopy.hash());
         }
         for (Node node : nodes) {
             h = StateHash.of(h, node.hash());
@@ -339,7 +341,7 @@ final class World {
             h = StateHash.of(StateHash.of(h, entry.getKey()), entry.getValue().hash);
         }
         long running = 0;
-        for (RunningTask proc : procs) {
+        for (RunningTask proc : tasks) {
             // A sum makes the hash independent of the order in which the tasks started.
             running += StateHash.of(StateHash.SEED, proc.hash());
         }
@@ -385,7 +387,7 @@ final class World {
         text.append("   acknowledged ").append(acknowledged).append('\n');
         cluster.sites().forEach(site -> at(site).tellStore(text));
         text.append(cut ? "   the link is cut\n" : "");
-        for (RunningTask p : procs) {
+        for (RunningTask p : tasks) {
             text.append(
                     "   #%d %s %s: %s%n"
                             .formatted(p.id(), p.execution().task(), p.state(), p.calls()));
@@ -405,8 +407,8 @@ final class World {
                                         .append(j.epoch())
                                         .append(' ')
                                         .append(j.phase())
-                                        .append(j.gives() ? " gives" : "")
-                                        .append(j.awaits() ? " awaits" : ""));
+                                        .append(j.handingOverSite() ? " gives" : "")
+                                        .append(j.awaitingBaton() ? " awaits" : ""));
         text.append(" | token ").append(etcd.token()).append('\n');
     }
 

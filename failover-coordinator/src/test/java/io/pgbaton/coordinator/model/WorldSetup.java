@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
@@ -107,7 +107,7 @@ record WorldSetup(
         return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off, sites, copies);
     }
 
-    WorldSetup shut(String... which) {
+    WorldSetup rejectingStandbys(String... which) {
         return new WorldSetup(
                 nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off, sites, copies);
     }
@@ -142,7 +142,7 @@ record WorldSetup(
     /** Returns the cluster file as one of two sites sees it. */
     ClusterSpec specAt(String site) {
         String both = yaml(n, "") + "  sites: { first: a, second: b }\n";
-        return ClusterSpecReader.read(SiteText.at(both, site), "the model");
+        return ClusterSpecReader.read(SiteText.forSite(both, site), "the model");
     }
 
     private String yaml(int asked, String unwanted) {
@@ -182,7 +182,7 @@ record WorldSetup(
         return new Topology(Epoch.FIRST, "p", rule(1, "p", voters, n), null, 1, NOW, "adopted");
     }
 
-    static DurabilityRule rule(long epoch, String primary, Collection<String> voters, int n) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(voters), n);
+    static QuorumRule rule(long epoch, String primary, Collection<String> voters, int n) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(voters), n);
     }
 }

@@ -19,7 +19,7 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.RecoveryCompleted;
-import io.pgbaton.operations.news.Story;
+import io.pgbaton.operations.eventtext.EventSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,9 +51,9 @@ class PatroniEngineTest {
         Journal open = Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW);
 
         // When
-        engine.round(fixture.topology("pg1"), open);
+        engine.runRound(fixture.topology("pg1"), open);
         nanos += UnprovenLeaderAlert.PATIENCE.toNanos();
-        engine.round(fixture.topology("pg1"), open);
+        engine.runRound(fixture.topology("pg1"), open);
 
         // Then
         await().untilAsserted(
@@ -68,7 +68,7 @@ class PatroniEngineTest {
 
         // When
         letsIn = true;
-        engine.round(fixture.topology("pg1"), open);
+        engine.runRound(fixture.topology("pg1"), open);
 
         // Then
         assertThat(fixture.book.topology()).map(Topology::primary).contains("pg2");
@@ -91,15 +91,15 @@ class PatroniEngineTest {
         fixture.pass(Duration.ofHours(1));
         await().until(
                         () -> {
-                            engine.round(fixture.topology("pg1"), open);
-                            return fixture.book.open().isEmpty();
+                            engine.runRound(fixture.topology("pg1"), open);
+                            return fixture.book.openJournal().isEmpty();
                         });
 
         // Then
         assertThat(fixture.told)
                 .filteredOn(RecoveryCompleted.class::isInstance)
                 .singleElement()
-                .extracting(event -> Story.of(event).orElseThrow())
+                .extracting(event -> EventSummary.of(event).orElseThrow())
                 .isEqualTo("pg2 is the primary, 3600000 ms after the failover started.");
     }
 
@@ -111,7 +111,7 @@ class PatroniEngineTest {
         fixture.patroni("config", "{\"pause\":true}");
 
         // When
-        engine.round(
+        engine.runRound(
                 fixture.topology("pg1"),
                 Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW));
 

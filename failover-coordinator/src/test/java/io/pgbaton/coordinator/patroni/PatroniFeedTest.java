@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,10 +39,10 @@ class PatroniFeedTest {
                 PatroniFeed group = feed("/service/shop", "0")) {
 
             // Then
-            assertThat(whole.now().orElseThrow().leader()).isNull();
-            assertThat(whole.leaderless())
+            assertThat(whole.currentState().orElseThrow().leader()).isNull();
+            assertThat(whole.noLeaderMessage())
                     .contains("spec.patroni: { namespace: /service/shop, scope: \"0\" }");
-            assertThat(group.now().orElseThrow().leader()).isEqualTo("pg1");
+            assertThat(group.currentState().orElseThrow().leader()).isEqualTo("pg1");
         }
     }
 
@@ -50,14 +50,16 @@ class PatroniFeedTest {
     @Test
     void shouldReportTheMissingPermission() {
         // Given
-        store.away(new StoreRefuses("10.0.0.1:2379 answers: etcdserver: permission denied", null));
+        store.away(
+                new StoreAccessDenied(
+                        "10.0.0.1:2379 answers: etcdserver: permission denied", null));
 
         // When
         try (PatroniFeed shut = feed("/service", "shop")) {
 
             // Then
-            assertThat(shut.now()).isEmpty();
-            assertThat(shut.unread())
+            assertThat(shut.currentState()).isEmpty();
+            assertThat(shut.accessError())
                     .hasValueSatisfying(
                             told ->
                                     assertThat(told)

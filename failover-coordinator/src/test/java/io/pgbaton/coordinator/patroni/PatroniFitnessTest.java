@@ -6,7 +6,7 @@ import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.operations.patroni.PatroniFitness;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class PatroniFitnessTest {
         // Then
         assertThat(found())
                 .containsExactly(
-                        Defect.unfit(
-                                Defect.CLUSTER,
+                        ReadinessFinding.unfit(
+                                ReadinessFinding.CLUSTER,
                                 "Patroni is paused (maintenance mode), and will not replace a failed leader:"
                                         + " patronictl resume shop"));
     }
@@ -48,7 +48,7 @@ class PatroniFitnessTest {
         // Then
         assertThat(found())
                 .containsExactly(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 "pg2",
                                 "has a pending restart (max_connections): patronictl restart shop"
                                         + " pg2"));
@@ -63,7 +63,7 @@ class PatroniFitnessTest {
         // Then
         assertThat(found())
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .asString()
                 .startsWith("no other member is promotable")
                 .endsWith("patronictl reload shop");
@@ -78,19 +78,21 @@ class PatroniFitnessTest {
         // Then
         assertThat(found())
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .asString()
                 .endsWith("start Patroni on another node");
     }
 
     @Test
     void shouldNameAMemberIfOnlyItsApiIsUnreachable() {
-        assertThat(PatroniFitness.silent(Map.of("pg1", true, "pg2", false)))
+        assertThat(PatroniFitness.unresponsiveApiWarnings(Map.of("pg1", true, "pg2", false)))
                 .singleElement()
-                .extracting(Defect::node)
+                .extracting(ReadinessFinding::node)
                 .isEqualTo("pg2");
-        assertThat(PatroniFitness.silent(Map.of("pg1", false, "pg2", false))).isEmpty();
-        assertThat(PatroniFitness.silent(Map.of("pg1", true, "pg2", true))).isEmpty();
+        assertThat(PatroniFitness.unresponsiveApiWarnings(Map.of("pg1", false, "pg2", false)))
+                .isEmpty();
+        assertThat(PatroniFitness.unresponsiveApiWarnings(Map.of("pg1", true, "pg2", true)))
+                .isEmpty();
     }
 
     @Test
@@ -135,7 +137,7 @@ class PatroniFitnessTest {
                 PatroniKeys.seen(answering, PatroniKeys.node(true, 3)));
     }
 
-    private List<Defect> found() {
+    private List<ReadinessFinding> found() {
         return PatroniFitness.of(SPEC, "pg1", patroni.state());
     }
 }

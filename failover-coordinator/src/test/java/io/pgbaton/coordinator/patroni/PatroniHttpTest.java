@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PatroniHttpTest {
 
-    private static final ServerAddress API = ServerAddress.http("http://10.0.0.1:8008/patroni");
+    private static final ServerAddress API =
+            ServerAddress.parseHttp("http://10.0.0.1:8008/patroni");
 
     /**
      * Without a connection the request was certainly not sent, so clients need not wait for a
@@ -30,9 +31,10 @@ class PatroniHttpTest {
     @Test
     void shouldKnowThatNoRequestWasSentWithoutAConnection() {
         // When
-        Answer refused = PatroniHttp.failed(API, new ConnectException());
+        Answer refused = PatroniHttp.classifyFailure(API, new ConnectException());
         Answer dropped =
-                PatroniHttp.failed(API, new HttpConnectTimeoutException("HTTP connect timed out"));
+                PatroniHttp.classifyFailure(
+                        API, new HttpConnectTimeoutException("HTTP connect timed out"));
 
         // Then
         assertThat(refused).isInstanceOf(Answer.Refused.class);
@@ -51,7 +53,8 @@ class PatroniHttpTest {
             // When
             Answer answer =
                     new PatroniHttp(TlsFiles.NONE, Duration.ofMillis(500))
-                            .switchover(ServerAddress.http(member.address()), null, "pg1", "pg2");
+                            .switchover(
+                                    ServerAddress.parseHttp(member.address()), null, "pg1", "pg2");
 
             // Then
             assertThat(answer).isInstanceOf(Answer.Unknown.class);
@@ -65,15 +68,15 @@ class PatroniHttpTest {
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         member.start();
         PatroniHttp http = new PatroniHttp(TlsFiles.NONE);
-        ServerAddress api = ServerAddress.http("127.0.0.1:" + member.getAddress().getPort());
+        ServerAddress api = ServerAddress.parseHttp("127.0.0.1:" + member.getAddress().getPort());
 
         // When
-        boolean running = http.answers(api);
+        boolean running = http.isReachable(api);
         member.stop(0);
 
         // Then
         assertThat(running).isTrue();
-        assertThat(http.answers(api)).isFalse();
+        assertThat(http.isReachable(api)).isFalse();
     }
 
     /** The response texts are those that Patroni sends. */
@@ -97,7 +100,7 @@ class PatroniHttpTest {
                 });
         member.start();
         ServerAddress api =
-                ServerAddress.http("127.0.0.1:" + member.getAddress().getPort() + "/patroni");
+                ServerAddress.parseHttp("127.0.0.1:" + member.getAddress().getPort() + "/patroni");
 
         // When
         Answer answer = new PatroniHttp(TlsFiles.NONE).switchover(api, null, "pg1", "pg2");

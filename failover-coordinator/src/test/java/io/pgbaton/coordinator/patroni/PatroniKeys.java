@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Judgements;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
@@ -56,8 +56,7 @@ final class PatroniKeys {
     }
 
     static Topology topology() {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(4), "pg1", new TreeSet<>(List.of("pg2")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(4), "pg1", new TreeSet<>(List.of("pg2")), 1);
         return new Topology(new Epoch(4), "pg1", rule, null, 3, NOON, "adopted");
     }
 
@@ -90,7 +89,7 @@ final class PatroniKeys {
                         null,
                         state);
         return new Evidence(
-                Map.of(member, Map.of("a", new Sighting(observed, Duration.ofMillis(10)))));
+                Map.of(member, Map.of("a", new AgedObservation(observed, Duration.ofMillis(10)))));
     }
 
     static NodeState node(boolean inRecovery, int timeline, NodeState.Sender... senders) {

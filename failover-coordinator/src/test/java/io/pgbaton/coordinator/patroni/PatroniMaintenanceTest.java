@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterFiles;
-import io.pgbaton.coordinator.alerts.PoolsBehind;
+import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -70,7 +70,7 @@ class PatroniMaintenanceTest {
         nanos += PatroniMaintenance.PATIENCE.toNanos();
         epoch++;
         keep();
-        Alert.ofCluster(context, "later").open(Severity.WARNING, "alerts are stored in order");
+        Alert.ofCluster(context, "later").raise(Severity.WARNING, "alerts are stored in order");
 
         // Then
         await().until(() -> !fixture.told.isEmpty());
@@ -106,9 +106,9 @@ class PatroniMaintenanceTest {
                         fixture.store,
                         Objects.requireNonNull(ClusterFiles.patroni("").patroni()),
                         () -> {})) {
-            maintenance.keep(
+            maintenance.runRound(
                     fixture.topology("pg1", epoch),
-                    feed.now().orElseThrow(),
+                    feed.currentState().orElseThrow(),
                     new Evidence(Map.of()),
                     Optional.empty());
         }
@@ -118,7 +118,7 @@ class PatroniMaintenanceTest {
         return new PatroniMaintenance(
                 context,
                 fixture.book,
-                new PoolsBehind(fixture.store, context, () -> nanos),
+                new MisroutedPoolAlert(fixture.store, context, () -> nanos),
                 new PatroniReadiness(context, new SilentApi(), () -> nanos),
                 () -> nanos);
     }

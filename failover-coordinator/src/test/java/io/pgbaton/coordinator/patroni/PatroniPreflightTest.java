@@ -29,7 +29,7 @@ class PatroniPreflightTest {
         SwitchoverReport report = report(null);
 
         // Then
-        assertThat(report.objections()).isEmpty();
+        assertThat(report.failedChecks()).isEmpty();
         assertThat(report.to()).isEqualTo("pg2");
     }
 
@@ -67,7 +67,7 @@ class PatroniPreflightTest {
     }
 
     private String objections(@Nullable String wanted) {
-        return report(wanted).objections().stream()
+        return report(wanted).failedChecks().stream()
                 .map(SwitchoverReport.Check::detail)
                 .collect(Collectors.joining("; "));
     }

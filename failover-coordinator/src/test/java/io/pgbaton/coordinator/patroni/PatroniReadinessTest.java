@@ -65,7 +65,8 @@ class PatroniReadinessTest {
                         fixture.store,
                         Objects.requireNonNull(ClusterFiles.patroni("").patroni()),
                         () -> {})) {
-            readiness.look(fixture.topology("pg1"), feed.now().orElseThrow(), Optional.empty());
+            readiness.checkAsync(
+                    fixture.topology("pg1"), feed.currentState().orElseThrow(), Optional.empty());
         }
     }
 }

@@ -3,21 +3,21 @@ package io.pgbaton.coordinator.patroni;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Patroni;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.coordinator.journal.Epochs;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.patroni.PatroniRecovery.Found;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.StepTimes;
@@ -40,7 +40,7 @@ class PatroniRecoveryTest {
 
     private final MemoryStore store = new MemoryStore();
     private final PatroniKeys patroni = new PatroniKeys();
-    private final JournalBook book = book();
+    private final JournalStore book = book();
     private final Journal open = Epochs.begin(book, "pg1", "dead: refused", PatroniKeys.NOON);
 
     @Test
@@ -95,8 +95,7 @@ class PatroniRecoveryTest {
         // Then
         assertThat(found).isInstanceOf(Found.Leader.class);
         assertThat(book.topology().orElseThrow().rule())
-                .isEqualTo(
-                        new DurabilityRule(open.epoch(), "pg2", new TreeSet<>(List.of("pg1")), 0));
+                .isEqualTo(new QuorumRule(open.epoch(), "pg2", new TreeSet<>(List.of("pg1")), 0));
     }
 
     private static String why(Found found) {
@@ -123,7 +122,7 @@ class PatroniRecoveryTest {
         PatroniFeed feed = new PatroniFeed(store, new Patroni("orders", "/service"), () -> {});
         WriteProof proof = new WriteProof(dialer, new ClusterSpec.Role("m", Path.of("/nowhere/m")));
         return new PatroniRecovery(context, book, feed, proof)
-                .follow(
+                .awaitLeaderAndSeal(
                         open,
                         PatroniKeys.topology(),
                         new StepTimes(CLOCK),
@@ -131,12 +130,12 @@ class PatroniRecoveryTest {
                         () -> false);
     }
 
-    private JournalBook book() {
+    private JournalStore book() {
         Member decider = new Member("d1", "d1:8082", PatroniKeys.NOON);
         long token = store.put(Key.decider("orders"), decider).revision();
-        JournalBook fresh =
-                new JournalBook(
-                        store, "orders", new Fence(Key.decider("orders"), token), step -> {});
+        JournalStore fresh =
+                new JournalStore(
+                        store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         fresh.load();
         fresh.adopt(PatroniKeys.topology());
         return fresh;

@@ -14,7 +14,7 @@ record SilentApi() implements PatroniApi {
     }
 
     @Override
-    public boolean answers(ServerAddress api) {
+    public boolean isReachable(ServerAddress api) {
         return false;
     }
 }

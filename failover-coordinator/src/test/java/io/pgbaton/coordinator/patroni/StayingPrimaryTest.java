@@ -45,7 +45,7 @@ class StayingPrimaryTest {
         // Given
         Journal refused =
                 journal(Journal.Kind.SWITCHOVER)
-                        .with(new Journal.Step(Journal.GIVEN_UP, NOON, 0, "refused"));
+                        .withStep(new Journal.Step(Journal.GIVEN_UP, NOON, 0, "refused"));
 
         // When, Then
         assertThat(serves(refused, new Verdict.Healthy(), SOON)).isTrue();
@@ -62,7 +62,7 @@ class StayingPrimaryTest {
     }
 
     private boolean serves(Journal open, Verdict verdict, Instant now) {
-        return StayingPrimary.serves(open, patroni.state(), judged(verdict), now);
+        return StayingPrimary.canResumeClients(open, patroni.state(), judged(verdict), now);
     }
 
     private static Journal journal(Journal.Kind kind) {

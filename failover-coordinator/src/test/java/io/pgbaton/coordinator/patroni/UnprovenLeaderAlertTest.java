@@ -19,12 +19,12 @@ class UnprovenLeaderAlertTest {
     @Test
     void shouldAlertWithTheReasonIfTheProblemPersists() {
         // Given
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
 
         // When
         pass(UnprovenLeaderAlert.PATIENCE);
-        alert.look("pg2 does not answer", false);
-        alert.look("pg2 does not answer", false);
+        alert.recordUnproven("pg2 does not answer", false);
+        alert.recordUnproven("pg2 does not answer", false);
 
         // Then
         told(1);
@@ -41,7 +41,7 @@ class UnprovenLeaderAlertTest {
     @Test
     void shouldAlertImmediatelyIfTheProblemWillNotResolveItself() {
         // When
-        alert.look("Patroni is paused", true);
+        alert.recordUnproven("Patroni is paused", true);
 
         // Then
         told(1);
@@ -50,14 +50,14 @@ class UnprovenLeaderAlertTest {
     @Test
     void shouldCountFromTheLastVerifiedLeader() {
         // Given
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
         pass(UnprovenLeaderAlert.PATIENCE);
         alert.clear();
 
         // When
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
         pass(UnprovenLeaderAlert.PATIENCE.minusNanos(1));
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
 
         // Then
         assertThat(fixture.told).isEmpty();
@@ -66,9 +66,9 @@ class UnprovenLeaderAlertTest {
     @Test
     void shouldResolveAnAlertThatAPreviousDeciderRaised() {
         // Given
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
         pass(UnprovenLeaderAlert.PATIENCE);
-        alert.look("nobody has the key", false);
+        alert.recordUnproven("nobody has the key", false);
         told(1);
 
         // When

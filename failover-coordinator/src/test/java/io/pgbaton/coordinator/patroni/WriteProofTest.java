@@ -37,7 +37,7 @@ class WriteProofTest {
         segment = "0000001F0000000000000003";
 
         // When
-        Answer answer = proof.ask(PG2);
+        Answer answer = proof.check(PG2);
 
         // Then
         assertThat(answer).isEqualTo(new Answer.Writes(31));
@@ -46,7 +46,7 @@ class WriteProofTest {
     @Test
     void shouldReportThatANodeAcceptsNoWrites() {
         // When
-        Answer answer = proof.ask(PG2);
+        Answer answer = proof.check(PG2);
 
         // Then
         assertThat(why(answer)).startsWith("pg2 is Patroni's leader, but accepts no writes");
@@ -62,7 +62,7 @@ class WriteProofTest {
                         "password authentication failed for user \"m\"");
 
         // When
-        Answer answer = proof.ask(PG2);
+        Answer answer = proof.check(PG2);
 
         // Then
         assertThat(why(answer))
@@ -76,7 +76,7 @@ class WriteProofTest {
         refusal = new NodeException(NodeException.Kind.SILENT, null, "nothing within 1000 ms");
 
         // When
-        Answer answer = proof.ask(PG2);
+        Answer answer = proof.check(PG2);
 
         // Then
         assertThat(why(answer)).contains("does not respond: nothing within 1000 ms");

@@ -28,9 +28,9 @@ class ReadinessWatchTest {
     @Test
     void shouldAlertOnAProblemThatIsFoundTwice() {
         // When
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
         boolean early = !fixture.told.isEmpty();
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // Then
         assertThat(early).isFalse();
@@ -49,14 +49,14 @@ class ReadinessWatchTest {
     @Test
     void shouldStillKnowWhatANodeLackedWhenItWentDown() {
         // Given
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // When
         failure = NodeException.Kind.REFUSED;
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // Then
-        assertThat(watch.now().stuck()).containsOnlyKeys("pg1", "pg2", "pg3");
+        assertThat(watch.lastResult().unmodifiableNodes()).containsOnlyKeys("pg1", "pg2", "pg3");
     }
 
     @Test
@@ -65,10 +65,10 @@ class ReadinessWatchTest {
         failure = NodeException.Kind.SILENT;
 
         // When
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // Then
-        assertThat(watch.now().defects()).isEmpty();
+        assertThat(watch.lastResult().defects()).isEmpty();
     }
 
     /**
@@ -77,7 +77,7 @@ class ReadinessWatchTest {
     @Test
     void shouldCheckAgainSoonerIfAProblemWasFound() {
         // Given
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // Then
         assertThat(dueAfter(Duration.ofSeconds(4))).isFalse();
@@ -88,7 +88,7 @@ class ReadinessWatchTest {
     void shouldCheckInfrequentlyWhileHealthy() {
         // Given
         failure = NodeException.Kind.SILENT;
-        watch.look(MINE, "pg1");
+        watch.check(MINE, "pg1");
 
         // Then
         assertThat(dueAfter(Duration.ofSeconds(29))).isFalse();

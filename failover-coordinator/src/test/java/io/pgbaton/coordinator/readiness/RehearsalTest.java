@@ -7,7 +7,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.recovery.RecoveryFixture;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class RehearsalTest {
         fixture.r2.files.put(Promise.SETTING, "1_0");
 
         // When
-        var defects = rehearsal.on("r2");
+        var defects = rehearsal.rehearse("r2");
 
         // Then
         assertThat(defects).contains(List.of());
@@ -42,14 +42,14 @@ class RehearsalTest {
         fixture.r2.denied.add(Promise.SETTING);
 
         // When
-        var defects = rehearsal.on("r2");
+        var defects = rehearsal.rehearse("r2");
 
         // Then
         assertThat(defects.orElseThrow())
                 .singleElement()
                 .satisfies(
                         found -> {
-                            assertThat(found.weight()).isEqualTo(Defect.Weight.STUCK);
+                            assertThat(found.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
                             assertThat(found.text())
                                     .startsWith("cannot store a setting")
                                     .contains("permission denied");
@@ -63,12 +63,12 @@ class RehearsalTest {
         fixture.r3.files.put(Promise.SETTING, "9_9");
 
         // Then
-        assertThat(rehearsal.on("r3")).isEmpty();
+        assertThat(rehearsal.rehearse("r3")).isEmpty();
         assertThat(fixture.r3.altered).isEmpty();
     }
 
     @Test
     void shouldNotTreatSilenceAsARefusal() {
-        assertThatExceptionOfType(NodeException.class).isThrownBy(() -> rehearsal.on("r1"));
+        assertThatExceptionOfType(NodeException.class).isThrownBy(() -> rehearsal.rehearse("r1"));
     }
 }

@@ -77,7 +77,7 @@ class AsyncStepsTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
         assertThat(fixture.r3.files.get("primary_conninfo")).contains("r2.invalid");
-        assertThat(fixture.book.open().map(Journal::phase)).contains(RecoveryPhase.SEALING);
+        assertThat(fixture.book.openJournal().map(Journal::phase)).contains(RecoveryPhase.SEALING);
     }
 
     @Test

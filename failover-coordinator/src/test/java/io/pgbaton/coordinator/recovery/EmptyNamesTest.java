@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Topology;
@@ -23,19 +23,19 @@ class EmptyNamesTest {
 
     private static final String NAMES = "alter system set synchronous_standby_names = ";
     private static final String EMPTY = NAMES + "''";
-    private static final String NOBODYS = NAMES + "'" + StandbyNames.NONE.value() + "'";
+    private static final String NOBODYS = NAMES + "'" + StandbyNames.UNSATISFIABLE.value() + "'";
 
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final RulePrimary primary = new RulePrimary(fixture);
-    private final DurabilityRule one = fixture.rule;
-    private final DurabilityRule none =
-            new DurabilityRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
+    private final QuorumRule one = fixture.rule;
+    private final QuorumRule none =
+            new QuorumRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
 
     /**
      * A statement that sets {@code synchronous_standby_names}, and the rules that were in etcd when
      * it was sent.
      */
-    private record Naming(String sql, List<DurabilityRule> rules) {}
+    private record Naming(String sql, List<QuorumRule> rules) {}
 
     private final List<Naming> namings = new CopyOnWriteArrayList<>();
 
@@ -47,7 +47,7 @@ class EmptyNamesTest {
     @Test
     void I6_shouldClearStandbyNamesOnlyUnderARecordedRuleThatNeedsNoStandby() throws NodeException {
         // When
-        boolean done = primary.change().to(recorded(), none, "degraded");
+        boolean done = primary.change().changeTo(recorded(), none, "degraded");
 
         // Then
         assertThat(done).isTrue();
@@ -64,7 +64,7 @@ class EmptyNamesTest {
         degraded();
 
         // When
-        boolean done = primary.change().to(recorded(), one, "back");
+        boolean done = primary.change().changeTo(recorded(), one, "back");
 
         // Then
         assertThat(done).isTrue();
@@ -81,7 +81,7 @@ class EmptyNamesTest {
         degraded();
 
         // When
-        primary.change().to(recorded(), one, "back");
+        primary.change().changeTo(recorded(), one, "back");
 
         // Then
         List<String> sent = primary.asked;
@@ -100,7 +100,7 @@ class EmptyNamesTest {
         primary.waits = false;
 
         // When
-        boolean done = primary.change().to(recorded(), one, "back");
+        boolean done = primary.change().changeTo(recorded(), one, "back");
 
         // Then
         assertThat(done).isFalse();
@@ -139,18 +139,18 @@ class EmptyNamesTest {
         assertThat(alone.book.topology().orElseThrow().rule().n()).isZero();
     }
 
-    private static DurabilityRule journaled(RecordingDialer.Statement statement) {
+    private static QuorumRule journaled(RecordingDialer.Statement statement) {
         Journal journal = Objects.requireNonNull(statement.journal());
         return Objects.requireNonNull(journal.candidate()).rule();
     }
 
-    private static DurabilityRule rule(Topology topology, String voter) {
-        return new DurabilityRule(
+    private static QuorumRule rule(Topology topology, String voter) {
+        return new QuorumRule(
                 topology.epoch(), topology.primary(), new TreeSet<>(List.of(voter)), 1);
     }
 
-    private static String literal(DurabilityRule rule) {
-        return rule.names().value().replace("'", "''");
+    private static String literal(QuorumRule rule) {
+        return rule.standbyNames().value().replace("'", "''");
     }
 
     private void degraded() {

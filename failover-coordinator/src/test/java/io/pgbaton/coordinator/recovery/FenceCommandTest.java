@@ -34,10 +34,11 @@ class FenceCommandTest {
                 new RecoveryFixture("  fence: { command: [power-off, '{host}'] }\n");
         Journal begun =
                 Journal.begin(new Epoch(2), 7, kind, "r1", "dead: a test", RecoveryFixture.NOW);
-        Journal journal = phase == RecoveryPhase.REVOKING ? begun : begun.in(phase);
+        Journal journal = phase == RecoveryPhase.REVOKING ? begun : begun.withPhase(phase);
 
         // When
-        Optional<FenceCommand> command = FenceCommand.due(fixture.context.spec(), journal, first);
+        Optional<FenceCommand> command =
+                FenceCommand.ifConfigured(fixture.context.spec(), journal, first);
 
         // Then
         assertThat(command.isPresent()).isEqualTo(due);
@@ -50,7 +51,8 @@ class FenceCommandTest {
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
 
         // When
-        Optional<FenceCommand> command = FenceCommand.due(fixture.context.spec(), begun, true);
+        Optional<FenceCommand> command =
+                FenceCommand.ifConfigured(fixture.context.spec(), begun, true);
 
         // Then
         assertThat(command).isEmpty();

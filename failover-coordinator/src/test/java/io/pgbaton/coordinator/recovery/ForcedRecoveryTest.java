@@ -3,14 +3,14 @@ package io.pgbaton.coordinator.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.Epochs;
@@ -62,7 +62,7 @@ class ForcedRecoveryTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
         assertThat(fixture.r2.standby).isFalse();
-        assertThat(fixture.book.requests().failover().orElseThrow().orders(new Epoch(2))).isTrue();
+        assertThat(fixture.book.requests().failover().orElseThrow().runsIn(new Epoch(2))).isTrue();
         assertThat(record(2).journal())
                 .satisfies(
                         journal ->
@@ -97,13 +97,12 @@ class ForcedRecoveryTest {
     void shouldNotApplyAWaiverToAnotherEpoch() {
         // Given
         fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
-        Journal begun = fixture.book.open().orElseThrow();
-        DurabilityRule rule =
-                new DurabilityRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
+        Journal begun = fixture.book.openJournal().orElseThrow();
+        QuorumRule rule = new QuorumRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/2FFFFF0"));
         Journal open =
                 fixture.book.write(
-                        begun.choosing(new Journal.Candidate("r3", rule, fork), Map.of()));
+                        begun.withCandidate(new Journal.Candidate("r3", rule, fork), Map.of()));
 
         // When
         Outcome outcome = new Recovery(fixture.context, fixture.book).abandon(open, "a test");
@@ -116,7 +115,7 @@ class ForcedRecoveryTest {
     void shouldContinueInTheOpenEpochIfNoCandidateWasChosen() {
         // Given
         new Recovery(fixture.context, fixture.book).begin("r1", "dead");
-        Journal open = fixture.book.open().orElseThrow();
+        Journal open = fixture.book.openJournal().orElseThrow();
 
         // When
         Outcome outcome = ordered(order("r3"), open);
@@ -183,7 +182,7 @@ class ForcedRecoveryTest {
     void shouldBeContinuedByTheNextDecider() {
         // Given
         fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
-        Journal open = fixture.book.open().orElseThrow();
+        Journal open = fixture.book.openJournal().orElseThrow();
         assertThat(open.phase()).isEqualTo(RecoveryPhase.REVOKING);
 
         // When
@@ -193,13 +192,13 @@ class ForcedRecoveryTest {
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
     }
 
-    private Outcome ordered(FailoverRequest order, @Nullable Journal open) {
+    private Outcome ordered(ForcedFailoverRequest order, @Nullable Journal open) {
         return ordered(fixture, order, open);
     }
 
     private static Outcome ordered(
-            RecoveryFixture fixture, FailoverRequest order, @Nullable Journal open) {
-        return new Recovery(fixture.context, fixture.book).ordered(order, FOUND, open);
+            RecoveryFixture fixture, ForcedFailoverRequest order, @Nullable Journal open) {
+        return new Recovery(fixture.context, fixture.book).forcedFailover(order, FOUND, open);
     }
 
     /**
@@ -217,16 +216,16 @@ class ForcedRecoveryTest {
     /** Opens epoch 2 with r3 as its candidate, and returns its journal. */
     private static Journal withR3Chosen(RecoveryFixture fixture) {
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
-        DurabilityRule rule =
-                new DurabilityRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
+        QuorumRule rule = new QuorumRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
         return fixture.book.write(
-                begun.choosing(new Journal.Candidate("r3", rule, fork), Map.of()));
+                begun.withCandidate(new Journal.Candidate("r3", rule, fork), Map.of()));
     }
 
-    private static FailoverRequest order(String... without) {
-        return FailoverRequest.look("1", "ann", "it burns", null, false, RecoveryFixture.NOW)
-                .accepting("2", List.of(without), RecoveryFixture.NOW);
+    private static ForcedFailoverRequest order(String... without) {
+        return ForcedFailoverRequest.dryRun(
+                        "1", "ann", "it burns", null, false, RecoveryFixture.NOW)
+                .confirm("2", List.of(without), RecoveryFixture.NOW);
     }
 
     private EpochRecord record(int epoch) {

@@ -38,8 +38,7 @@ class HandshakeTest {
                             SHORT));
 
     @Test
-    void I4_shouldRequestThePauseOnlyOnceThePostmasterHasLoadedTheEmptyConninfo()
-            throws Exception {
+    void I4_shouldRequestThePauseOnlyOnceThePostmasterHasLoadedTheEmptyConninfo() throws Exception {
         // When
         Standby standby = revoke();
 
@@ -160,7 +159,7 @@ class HandshakeTest {
     }
 
     private Standby revoke() throws NodeException, NotRevoked {
-        return new Revocation(access).with("r3", access.control("r3"));
+        return new Revocation(access).revokeAndDrain("r3", access.openControl("r3"));
     }
 
     private void assertNotRevoked() {

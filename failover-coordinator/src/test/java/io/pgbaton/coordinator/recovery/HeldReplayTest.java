@@ -2,16 +2,16 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.connect.node.Rows;
-import io.pgbaton.coordinator.domain.HeldLog;
-import io.pgbaton.coordinator.domain.Line;
+import io.pgbaton.coordinator.domain.HeldStandbyWal;
 import io.pgbaton.coordinator.domain.Lineage;
+import io.pgbaton.coordinator.domain.WalHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ class HeldReplayTest {
     @Test
     void shouldRepointItAndLeaveItPaused() throws Exception {
         // When
-        NotRepointed objection = followers("0/3000000").revokeAndSend("r3");
+        NotRepointed objection = followers("0/3000000").revokeAndRepoint("r3");
 
         // Then
         assertThat(objection).isNull();
@@ -78,29 +78,32 @@ class HeldReplayTest {
         List<HeldStandby> found = new ArrayList<>();
 
         // When
-        NotRepointed objection = followers("0/3000000").revokeAndSend("r3", found::add);
+        NotRepointed objection = followers("0/3000000").revokeAndRepoint("r3", found::add);
 
         // Then
-        assertThat(objection).isNotNull().matches(why -> !why.offLine());
+        assertThat(objection).isNotNull().matches(why -> !why.diverged());
         assertThat(found)
                 .containsExactly(
                         new HeldStandby(
-                                HeldLog.Replayed.ON_LINE, HeldLog.End.PAST_FORK, true, false));
+                                HeldStandbyWal.Replayed.ON_LINE,
+                                HeldStandbyWal.End.PAST_FORK,
+                                true,
+                                false));
         assertThat(fixture.r3.paused).isTrue();
         assertThat(fixture.r3.files).containsEntry("primary_conninfo", "");
     }
 
     @Test
     void I13_shouldMarkItDivergedOnceItHasReplayedPastTheFork() throws Exception {
-        assertThat(followers("0/2800000").revokeAndSend("r3"))
+        assertThat(followers("0/2800000").revokeAndRepoint("r3"))
                 .isNotNull()
-                .matches(NotRepointed::offLine);
+                .matches(NotRepointed::diverged);
     }
 
     private Set<String> revoke(int needed) {
         try (ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, List.of("r2", "r3"));
-            revocation.gather(Duration.ofMinutes(1), nodes -> nodes.size() >= needed);
+            revocation.revokeAll(Duration.ofMinutes(1), nodes -> nodes.size() >= needed);
             return new TreeSet<>(revocation.revoked().keySet());
         }
     }
@@ -114,14 +117,13 @@ class HeldReplayTest {
                         s.is("r3", "as receiving")
                                 ? new Rows(List.of("receiving"), List.of(List.of("f")))
                                 : null);
-        Line line =
-                new Line(
+        WalHistory line =
+                new WalHistory(
                         List.of(new Marker(Epoch.FIRST, "r1", Lsn.parse("0/2000000"))),
                         new TimelineHistory(
                                 2, List.of(new TimelineHistory.Switch(1, Lsn.parse(fork)))),
                         Lsn.parse(fork));
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(2), "r2", new TreeSet<>(List.of("r1")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(2), "r2", new TreeSet<>(List.of("r1")), 1);
         return new Followers(access, rule, Lineage.of(line), Map.of());
     }
 }

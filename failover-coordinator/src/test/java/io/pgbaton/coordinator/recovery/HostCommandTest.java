@@ -103,7 +103,7 @@ class HostCommandTest {
         await().until(() -> Files.exists(folder.resolve("began")));
 
         // When
-        command.withdraw();
+        command.cancel();
 
         // Then
         assertThat(result.get().end()).isEqualTo(HostCommand.End.WITHDRAWN);
@@ -114,12 +114,12 @@ class HostCommandTest {
     @Test
     void shouldRunOnlyPermittedPrograms() {
         // Given
-        PermittedPrograms.only(Optional.of(List.of("true")));
+        PermittedPrograms.restrictTo(Optional.of(List.of("true")));
 
         // When
         List<HostCommand.Result> results =
                 List.of(command(LONG, "true").run(), command(LONG, "sh", "-c", "true").run());
-        PermittedPrograms.only(Optional.empty());
+        PermittedPrograms.restrictTo(Optional.empty());
 
         // Then
         assertThat(results)
@@ -128,7 +128,7 @@ class HostCommandTest {
                         new HostCommand.Result(
                                 HostCommand.End.NOT_STARTED,
                                 "sh is not allowed by this coordinator's setting pgbaton.programs"));
-        assertThat(command(LONG, "sh", "-c", "true").run().trouble()).isEmpty();
+        assertThat(command(LONG, "sh", "-c", "true").run().failureReason()).isEmpty();
     }
 
     private static HostCommand command(Duration timeout, String... words) {

@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.journal.Epochs;
@@ -43,16 +43,18 @@ class RecloneRecordTest {
     void shouldStayListedUntilTheNodeIsOnTheHistoryOfALaterSealedEpoch() {
         // Given
         Journal promoting = fixture.book.write(chosen());
-        fixture.book.succession().succeed(promoting, RecoveryFixture.NOW, List.of("r2", "r3"));
-        DurabilityRule rule = record(two).rule();
+        fixture.book
+                .succession()
+                .abandonAndBegin(promoting, RecoveryFixture.NOW, List.of("r2", "r3"));
+        QuorumRule rule = record(two).rule();
 
         // When
-        fixture.book.recloned("r2");
+        fixture.book.removeFromRecloneLists("r2");
         List<String> beforeTheSeal = record(two).toReclone();
         fixture.book.write(sealed(3));
         List<String> afterTheSeal = record(two).toReclone();
-        fixture.book.recloned("r2");
-        fixture.book.recloned("r1");
+        fixture.book.removeFromRecloneLists("r2");
+        fixture.book.removeFromRecloneLists("r1");
 
         // Then
         assertThat(beforeTheSeal).containsExactly("r2", "r3");
@@ -70,14 +72,14 @@ class RecloneRecordTest {
     void shouldKeepADivergedNodeListedAcrossTheSealUntilItFollows() {
         // Given
         Journal journal = fixture.book.write(chosen());
-        fixture.book.toReclone(two, List.of("r3"));
-        journal = fixture.book.write(journal.in(RecoveryPhase.SEALING));
+        fixture.book.markForReclone(two, List.of("r3"));
+        journal = fixture.book.write(journal.withPhase(RecoveryPhase.SEALING));
 
         // When
         fixture.book.seal(
-                sealed(2), journal.in(RecoveryPhase.DONE), EpochRecord.Outcome.SEALED, null);
+                sealed(2), journal.withPhase(RecoveryPhase.DONE), EpochRecord.Outcome.SEALED, null);
         List<String> afterTheSeal = record(two).toReclone();
-        fixture.book.recloned("r3");
+        fixture.book.removeFromRecloneLists("r3");
 
         // Then
         assertThat(afterTheSeal).containsExactly("r3");
@@ -92,11 +94,11 @@ class RecloneRecordTest {
     void shouldCountTheRuleOfAReadoptedPrimary() {
         // Given
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
-        DurabilityRule rule = new DurabilityRule(two, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
+        QuorumRule rule = new QuorumRule(two, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
 
         // When
         Journal readopting = fixture.book.readopt(begun, rule);
-        fixture.book.succession().succeed(readopting, RecoveryFixture.NOW, List.of());
+        fixture.book.succession().abandonAndBegin(readopting, RecoveryFixture.NOW, List.of());
 
         // Then
         assertThat(readopting.phase()).isEqualTo(RecoveryPhase.READOPTING);
@@ -106,16 +108,14 @@ class RecloneRecordTest {
 
     private Journal chosen() {
         Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
-        DurabilityRule rule =
-                new DurabilityRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
-        return begun.choosing(
+        QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
+        return begun.withCandidate(
                 new Journal.Candidate("r2", rule, new Fork(1, Lsn.parse("0/3000000"), null)),
                 Map.of());
     }
 
     private static Topology sealed(long epoch) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(epoch), "r3", new TreeSet<>(List.of("r1")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(epoch), "r3", new TreeSet<>(List.of("r1")), 1);
         return new Topology(new Epoch(epoch), "r3", rule, null, 3, RecoveryFixture.NOW, "failover");
     }
 

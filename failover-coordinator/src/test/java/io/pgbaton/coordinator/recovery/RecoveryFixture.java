@@ -1,17 +1,17 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.events.Event;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,10 +43,10 @@ public final class RecoveryFixture {
     public final FakeNodes.Node r3 = nodes.add("r3");
     final List<Event> told = new CopyOnWriteArrayList<>();
     public final MemoryStore store = new MemoryStore();
-    public final DurabilityRule rule =
-            new DurabilityRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
+    public final QuorumRule rule =
+            new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
     final ClusterSpec spec;
-    public final JournalBook book;
+    public final JournalStore book;
     public final RecoveryContext context;
 
     public RecoveryFixture() {
@@ -62,14 +62,14 @@ public final class RecoveryFixture {
     }
 
     /**
-     * Elects a new decider, which replaces the previous one, and returns its {@link JournalBook}.
+     * Elects a new decider, which replaces the previous one, and returns its {@link JournalStore}.
      */
-    static JournalBook elected(MemoryStore store) {
+    static JournalStore elected(MemoryStore store) {
         store.delete(Key.decider("orders"));
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
-        JournalBook book =
-                new JournalBook(
-                        store, "orders", new Fence(Key.decider("orders"), token), step -> {});
+        JournalStore book =
+                new JournalStore(
+                        store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         book.load();
         return book;
     }

@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.connect.node.ControlSession;
@@ -84,7 +84,7 @@ class RecoveryOrderTest {
                 .noneMatch(s -> s.sql().startsWith("alter system reset synchronous_standby_names"))
                 .noneMatch(s -> s.sql().startsWith(NAMES + "''"));
         assertThat(fixture.r3.files)
-                .containsEntry("synchronous_standby_names", StandbyNames.NONE.value());
+                .containsEntry("synchronous_standby_names", StandbyNames.UNSATISFIABLE.value());
     }
 
     /** That the marker's insert has returned does not prove that a standby has it. */
@@ -146,12 +146,11 @@ class RecoveryOrderTest {
     void I10_shouldContinueWithTheJournaledCandidateEvenIfAnotherIsNowAhead() {
         // Given
         Journal begun = Epochs.begin(fixture.book, "r1", "dead: a test", RecoveryFixture.NOW);
-        DurabilityRule rule =
-                new DurabilityRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
+        QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
         Journal chosen =
                 fixture.book.write(
-                        begun.choosing(new Journal.Candidate("r2", rule, fork), Map.of()));
+                        begun.withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
         fixture.r3.received = "0/3000100";
         fixture.r3.replayed = "0/3000100";
 

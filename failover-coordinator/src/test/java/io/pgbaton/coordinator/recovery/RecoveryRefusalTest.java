@@ -32,7 +32,7 @@ class RecoveryRefusalTest {
     void I1_shouldSendNothingOnceTheLeaseHasNoMargin() {
         // Given
         AtomicBoolean late = new AtomicBoolean();
-        atOnce(s -> s.sql().contains("create_physical"), () -> late.set(true));
+        beforeStatement(s -> s.sql().contains("create_physical"), () -> late.set(true));
         StepGuard guard =
                 step -> {
                     if (late.get()) {
@@ -52,7 +52,7 @@ class RecoveryRefusalTest {
     @Test
     void I1_shouldNotSealOnceAnotherDeciderHasTakenOver() {
         // Given
-        atOnce(
+        beforeStatement(
                 s -> s.sql().startsWith("insert"),
                 () -> {
                     fixture.store.delete(Key.decider("orders"));
@@ -162,7 +162,7 @@ class RecoveryRefusalTest {
         assertThat(fixture.book.topology().orElseThrow().primary()).isEqualTo("r1");
         assertThat(r1.fenced() || r1.readOnly()).isFalse();
         assertThat(r1.node.files)
-                .containsEntry("synchronous_standby_names", fixture.rule.names().value());
+                .containsEntry("synchronous_standby_names", fixture.rule.standbyNames().value());
         assertThat(fixture.r2.standby).isTrue();
     }
 
@@ -175,7 +175,7 @@ class RecoveryRefusalTest {
         failOver(dialer);
 
         // Then
-        assertThat(fixture.book.open()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(fixture.book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
     }
 
     @Test
@@ -195,14 +195,14 @@ class RecoveryRefusalTest {
         // When
         Outcome outcome =
                 new Recovery(fixture.context(dialer), fixture.book)
-                        .resume(fixture.book.open().orElseThrow());
+                        .resume(fixture.book.openJournal().orElseThrow());
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
     }
 
     /** Runs an action when a matching statement is sent, before the node receives it. */
-    private void atOnce(Predicate<Statement> when, Runnable action) {
+    private void beforeStatement(Predicate<Statement> when, Runnable action) {
         dialer.instead(
                 s -> {
                     if (when.test(s)) {

@@ -23,7 +23,7 @@ class RedialTest {
         fixture.r2.files.put("primary_conninfo", conninfo);
 
         // When
-        String objection = redial.of("r2");
+        String objection = redial.reconnect("r2");
 
         // Then
         assertThat(objection).isNull();
@@ -34,10 +34,10 @@ class RedialTest {
     void shouldRemoveTheTrailingSpaceOnTheNextRedial() {
         // Given
         fixture.r2.files.put("primary_conninfo", conninfo);
-        redial.of("r2");
+        redial.reconnect("r2");
 
         // When
-        redial.of("r2");
+        redial.reconnect("r2");
 
         // Then
         assertThat(fixture.r2.files).containsEntry("primary_conninfo", conninfo);
@@ -50,16 +50,16 @@ class RedialTest {
     @Test
     void shouldStillCountARedialedStandbyAsRepointed() throws NodeException {
         // Given
-        try (ControlSession control = access.control("r2")) {
+        try (ControlSession control = access.openControl("r2")) {
             new Repointing(access).repoint(control, fixture.rule, null);
         }
 
         // When
-        redial.of("r2");
+        redial.reconnect("r2");
 
         // Then
-        try (ControlSession control = access.control("r2")) {
-            assertThat(new Repointing(access).follows(control, fixture.rule)).isTrue();
+        try (ControlSession control = access.openControl("r2")) {
+            assertThat(new Repointing(access).isRepointed(control, fixture.rule)).isTrue();
         }
     }
 
@@ -70,7 +70,7 @@ class RedialTest {
         fixture.r2.files.put("primary_conninfo", "");
 
         // When
-        String objection = redial.of("r2");
+        String objection = redial.reconnect("r2");
 
         // Then
         assertThat(objection).isNull();
@@ -84,8 +84,8 @@ class RedialTest {
         fixture.r2.denied.add("primary_conninfo");
 
         // Then
-        assertThat(redial.of("r2")).contains("permission denied");
-        assertThat(redial.of("r1")).contains("refused");
+        assertThat(redial.reconnect("r2")).contains("permission denied");
+        assertThat(redial.reconnect("r1")).contains("refused");
     }
 
     @Test
@@ -94,7 +94,7 @@ class RedialTest {
         fixture.r2.standby = false;
 
         // When
-        String objection = redial.of("r2");
+        String objection = redial.reconnect("r2");
 
         // Then
         assertThat(objection).isEqualTo("is not a standby");
@@ -109,7 +109,7 @@ class RedialTest {
         fixture.r2.files.put(Promise.SETTING, "9_9");
 
         // When
-        String objection = redial.of("r2");
+        String objection = redial.reconnect("r2");
 
         // Then
         assertThat(objection).contains("9_9");

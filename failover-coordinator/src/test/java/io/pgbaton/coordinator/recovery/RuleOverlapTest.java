@@ -2,13 +2,13 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
-import io.pgbaton.coordinator.upkeep.RuleChange;
+import io.pgbaton.coordinator.maintenance.RuleChange;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "t");
 
         // When
-        boolean inForce = change.to(topology, rule(n), "a test");
+        boolean inForce = change.changeTo(topology, rule(n), "a test");
 
         // Then
         assertThat(inForce).isTrue();
@@ -65,7 +65,7 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "f");
 
         // When
-        boolean inForce = change.to(topology, rule(2), "a test");
+        boolean inForce = change.changeTo(topology, rule(2), "a test");
 
         // Then
         assertThat(inForce).isFalse();
@@ -86,7 +86,7 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "t");
 
         // When
-        boolean inForce = change.to(topology, rule(2), "a test");
+        boolean inForce = change.changeTo(topology, rule(2), "a test");
 
         // Then
         assertThat(inForce).isFalse();
@@ -100,7 +100,7 @@ class RuleOverlapTest {
         return topology;
     }
 
-    private static DurabilityRule rule(int n) {
-        return new DurabilityRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), n);
+    private static QuorumRule rule(int n) {
+        return new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), n);
     }
 }

@@ -9,7 +9,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.coordinator.upkeep.RuleChange;
+import io.pgbaton.coordinator.maintenance.RuleChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

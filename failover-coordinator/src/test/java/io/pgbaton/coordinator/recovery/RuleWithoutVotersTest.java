@@ -2,10 +2,10 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.coordinator.upkeep.RuleChange;
+import io.pgbaton.coordinator.maintenance.RuleChange;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,9 +23,9 @@ class RuleWithoutVotersTest {
     private final RulePrimary primary = new RulePrimary(fixture);
     private final RuleChange change = primary.change();
 
-    private final DurabilityRule one = fixture.rule;
-    private final DurabilityRule none =
-            new DurabilityRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
+    private final QuorumRule one = fixture.rule;
+    private final QuorumRule none =
+            new QuorumRule(one.epoch(), one.primary(), new TreeSet<>(one.voters()), 0);
 
     @Test
     void shouldRecordTheWeakerRuleBeforeApplyingIt() throws NodeException {
@@ -34,7 +34,7 @@ class RuleWithoutVotersTest {
         primary.onNames = () -> whenApplied.add(topology());
 
         // When
-        boolean done = change.to(topology(), none, "degraded");
+        boolean done = change.changeTo(topology(), none, "degraded");
 
         // Then
         assertThat(done).isTrue();
@@ -51,12 +51,12 @@ class RuleWithoutVotersTest {
         primary.onNames = () -> names.add(primary.asked.getLast());
 
         // When
-        boolean done = change.to(topology(), one, "back");
+        boolean done = change.changeTo(topology(), one, "back");
 
         // Then
         assertThat(done).isTrue();
         assertThat(topology().rule()).isEqualTo(one);
-        assertThat(primary.names()).isEqualTo(one.names().value());
+        assertThat(primary.names()).isEqualTo(one.standbyNames().value());
         assertThat(names).hasSize(2);
         assertThat(names.getFirst()).contains("pgbaton_none");
         assertThat(primary.asked.stream().filter(sql -> sql.contains("emit_message"))).isNotEmpty();
@@ -70,7 +70,7 @@ class RuleWithoutVotersTest {
         primary.waits = false;
 
         // When
-        boolean done = change.to(topology(), one, "back");
+        boolean done = change.changeTo(topology(), one, "back");
 
         // Then
         assertThat(done).isFalse();
@@ -88,12 +88,12 @@ class RuleWithoutVotersTest {
         primary.onNames = () -> names.add(primary.asked.getLast());
 
         // When
-        change.to(topology(), one, "names");
+        change.changeTo(topology(), one, "names");
 
         // Then
         assertThat(names).hasSize(2);
         assertThat(names.getFirst()).contains("pgbaton_none");
-        assertThat(primary.names()).isEqualTo(one.names().value()).isNotEqualTo(NOBODY);
+        assertThat(primary.names()).isEqualTo(one.standbyNames().value()).isNotEqualTo(NOBODY);
     }
 
     private void without() {

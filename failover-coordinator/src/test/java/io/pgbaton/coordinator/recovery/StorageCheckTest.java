@@ -22,7 +22,7 @@ class StorageCheckTest {
     @Test
     void shouldHaveEachNodeStoreThePromiseOfTheSealedEpoch() {
         // When
-        var against = room.objections();
+        var against = room.collectErrors();
 
         // Then
         assertThat(against).containsOnlyKeys("r1");
@@ -37,7 +37,7 @@ class StorageCheckTest {
         fixture.r2.denied.add(Promise.SETTING);
 
         // Then
-        assertThat(room.objections().get("r2")).contains("permission denied");
+        assertThat(room.collectErrors().get("r2")).contains("permission denied");
     }
 
     /** I12: a promise never decreases. */
@@ -47,7 +47,7 @@ class StorageCheckTest {
         fixture.r2.files.put(Promise.SETTING, "9_9");
 
         // When
-        var against = room.objections();
+        var against = room.collectErrors();
 
         // Then
         assertThat(against.get("r2")).contains("9_9");
@@ -57,11 +57,11 @@ class StorageCheckTest {
     @Test
     void shouldReportNodesThatCannotStoreASetting() {
         // When
-        SwitchoverReport report = room.checked(new SwitchoverReport("r1", "r2", List.of()));
+        SwitchoverReport report = room.checkAndReport(new SwitchoverReport("r1", "r2", List.of()));
 
         // Then
         assertThat(report.to()).isEqualTo("r2");
-        assertThat(report.objections())
+        assertThat(report.failedChecks())
                 .singleElement()
                 .satisfies(
                         check -> {

@@ -2,10 +2,10 @@ package io.pgbaton.coordinator.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -13,7 +13,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.PausedPool;
 import io.pgbaton.coordinator.journal.Epochs;
-import io.pgbaton.coordinator.journal.JournalBook;
+import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.RecoveryAborted;
 import java.util.List;
@@ -40,7 +40,7 @@ final class SwitchoverFixture {
 
     private final RecoveryFixture fixture = new RecoveryFixture(POOL);
     private final SwitchoverRequest request =
-            SwitchoverRequest.ask("1", "ann", "r2", null, false, RecoveryFixture.NOW);
+            SwitchoverRequest.request("1", "ann", "r2", null, false, RecoveryFixture.NOW);
     private final SwitchoverReport report = new SwitchoverReport("r1", "r2", List.of());
 
     final LivingPrimary r1 = new LivingPrimary(fixture.nodes);
@@ -48,13 +48,13 @@ final class SwitchoverFixture {
     final FakeNodes.Node r2 = fixture.r2;
     final FakeNodes.Node r3 = fixture.r3;
     final MemoryStore store = fixture.store;
-    final DurabilityRule rule = fixture.rule;
+    final QuorumRule rule = fixture.rule;
 
-    /** The {@link JournalBook} of the current decider. */
-    JournalBook book = fixture.book;
+    /** The {@link JournalStore} of the current decider. */
+    JournalStore book = fixture.book;
 
     SwitchoverFixture() {
-        r1.node.files.put("synchronous_standby_names", rule.names().value());
+        r1.node.files.put("synchronous_standby_names", rule.standbyNames().value());
     }
 
     void poolsPause() {
@@ -64,10 +64,10 @@ final class SwitchoverFixture {
     Outcome begin() {
         try {
             return switchover().begin(request, report);
-        } catch (GivenUp e) {
-            assertThat(book.open()).as("an epoch was begun").isEmpty();
+        } catch (SwitchoverAborted e) {
+            assertThat(book.openJournal()).as("an epoch was begun").isEmpty();
             assertThat(dialer.seen()).noneMatch(RecordingDialer.Statement::changes);
-            return new Outcome.GivenUp(String.valueOf(e.getMessage()));
+            return new Outcome.RolledBack(String.valueOf(e.getMessage()));
         }
     }
 
@@ -81,7 +81,7 @@ final class SwitchoverFixture {
     /** Resumes the switchover with a newly elected decider. */
     Outcome resume() {
         book = RecoveryFixture.elected(store);
-        return switchover().resume(book.open().orElseThrow());
+        return switchover().resume(book.openJournal().orElseThrow());
     }
 
     private Switchover switchover() {
@@ -112,7 +112,7 @@ final class SwitchoverFixture {
     }
 
     static String why(Outcome outcome) {
-        return outcome instanceof Outcome.GivenUp(String why) ? why : "not given up: " + outcome;
+        return outcome instanceof Outcome.RolledBack(String why) ? why : "not given up: " + outcome;
     }
 
     /**
@@ -122,9 +122,10 @@ final class SwitchoverFixture {
         assertThat(r2.standby && r3.standby).isTrue();
         assertThat(sealed().primary()).isEqualTo("r1");
         assertThat(sealed().epoch()).isEqualTo(NEXT);
-        assertThat(r1.node.files.get("synchronous_standby_names")).isEqualTo(rule.names().value());
+        assertThat(r1.node.files.get("synchronous_standby_names"))
+                .isEqualTo(rule.standbyNames().value());
         assertThat(r1.readOnly()).isFalse();
-        assertThat(book.open()).isEmpty();
+        assertThat(book.openJournal()).isEmpty();
         assertThat(record().outcome()).isEqualTo(EpochRecord.Outcome.READOPTED);
         assertThat(aborted()).startsWith("r1 accepts writes again: ");
     }

@@ -4,10 +4,10 @@ import static io.pgbaton.coordinator.recovery.SwitchoverFixture.NEXT;
 import static io.pgbaton.coordinator.recovery.SwitchoverFixture.why;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -25,7 +25,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldContinueAsARecoveryWhenTheOldPrimaryIsLostMidway() {
         // Given
-        fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
+        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.answers = false;
 
         // When
@@ -52,7 +52,7 @@ class SwitchoverResumeTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
-        Journal open = fixture.book.open().orElseThrow();
+        Journal open = fixture.book.openJournal().orElseThrow();
         assertThat(open.phase()).isEqualTo(RecoveryPhase.PROMOTING);
         assertThat(fixture.r1.fenced()).isTrue();
     }
@@ -60,7 +60,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldReadoptTheOldPrimaryWhenTheDeciderWasLostAfterTheFence() {
         // Given
-        Journal revoking = fixture.journal().in(RecoveryPhase.REVOKING);
+        Journal revoking = fixture.journal().withPhase(RecoveryPhase.REVOKING);
         fixture.book.write(revoking);
         fixture.r1.node.files.put("synchronous_standby_names", "ANY 1 (\"pgbaton_fenced_2\")");
         fixture.r1.node.files.put("default_transaction_read_only", "on");
@@ -77,7 +77,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldStayWithAnUnfencedOldPrimaryThatIsNotYetAcknowledged() {
         // Given
-        fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
+        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.markerAcknowledged = false;
 
         // When
@@ -85,7 +85,7 @@ class SwitchoverResumeTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
-        assertThat(fixture.book.open())
+        assertThat(fixture.book.openJournal())
                 .hasValueSatisfying(
                         open -> assertThat(open.phase()).isEqualTo(RecoveryPhase.READOPTING));
         assertThat(fixture.r2.standby && fixture.r3.standby).isTrue();
@@ -106,7 +106,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldRepointStandbysThatAreAheadOfTheOldPrimarysLastReadPosition() {
         // Given
-        fixture.book.write(fixture.journal().in(RecoveryPhase.REVOKING));
+        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.writesOnTo = "0/3000500";
         for (FakeNodes.Node standby : List.of(fixture.r2, fixture.r3)) {
             standby.received = "0/3000500";
@@ -166,7 +166,7 @@ class SwitchoverResumeTest {
         // Given
         fixture.journal();
         Topology whole = fixture.sealed();
-        DurabilityRule alone = new DurabilityRule(whole.epoch(), "r1", whole.rule().voters(), 0);
+        QuorumRule alone = new QuorumRule(whole.epoch(), "r1", whole.rule().voters(), 0);
         fixture.store.put(
                 Key.topology("orders"),
                 new Topology(
@@ -194,12 +194,12 @@ class SwitchoverResumeTest {
         Journal.Candidate candidate =
                 new Journal.Candidate(
                         "r2",
-                        new DurabilityRule(NEXT, "r2", new TreeSet<>(List.of("r3")), 1),
+                        new QuorumRule(NEXT, "r2", new TreeSet<>(List.of("r3")), 1),
                         new Fork(1, Lsn.parse("0/3000000"), null));
         fixture.book.write(
                 fixture.book
-                        .write(fixture.journal().in(RecoveryPhase.REVOKING))
-                        .choosing(candidate, Map.of()));
+                        .write(fixture.journal().withPhase(RecoveryPhase.REVOKING))
+                        .withCandidate(candidate, Map.of()));
 
         // When
         Outcome outcome = fixture.resume();

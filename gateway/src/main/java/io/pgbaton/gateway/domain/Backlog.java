@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.domain;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +30,8 @@ public final class Backlog {
      */
     public static List<Message> of(
             ReceiverSpec receiver,
-            Map<String, StandingAlert> standing,
-            Map<String, StandingAlert> told,
+            Map<String, FiringAlert> standing,
+            Map<String, FiringAlert> told,
             Predicate<String> forgotten) {
         List<Message> messages = new ArrayList<>();
         told.forEach(
@@ -43,8 +43,8 @@ public final class Backlog {
         standing.forEach(
                 (path, alert) -> {
                     Message message = new Message(path, alert, false);
-                    if (receiver.hears(message.cluster())
-                            && (news(alert, told.get(path)) || forgotten.test(path))) {
+                    if (receiver.receivesAlertsOf(message.cluster())
+                            && (needsNotification(alert, told.get(path)) || forgotten.test(path))) {
                         messages.add(message);
                     }
                 });
@@ -58,7 +58,7 @@ public final class Backlog {
      * Returns whether an alert is new, has fired again or has changed its severity. A changed text
      * alone causes no notification.
      */
-    private static boolean news(StandingAlert alert, @Nullable StandingAlert told) {
+    private static boolean needsNotification(FiringAlert alert, @Nullable FiringAlert told) {
         return told == null
                 || !told.since().equals(alert.since())
                 || !told.severity().equals(alert.severity());

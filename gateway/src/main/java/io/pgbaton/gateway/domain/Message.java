@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.domain;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Envelope;
@@ -16,7 +16,7 @@ import java.util.UUID;
  * @param alert the firing alert or, if it is resolved, the alert as last delivered to the receiver
  * @param over whether the alert is resolved
  */
-public record Message(String path, StandingAlert alert, boolean over) {
+public record Message(String path, FiringAlert alert, boolean over) {
 
     /** The name of the test alert that {@code pgbaton receivers test} sends. */
     public static final String SAMPLE = "test";
@@ -25,7 +25,7 @@ public record Message(String path, StandingAlert alert, boolean over) {
      * Returns whether this is a test alert. A user waits for its result, so it is sent even to a
      * URL that has responded with status 410.
      */
-    public boolean sample() {
+    public boolean testAlert() {
         return alert.alert().equals(SAMPLE);
     }
 

@@ -31,7 +31,7 @@ public final class RetryBackoff {
     private Wait all = NONE;
 
     /** Returns the first message that may be sent now. */
-    public Optional<Message> due(Collection<Message> backlog, Instant now) {
+    public Optional<Message> nextDue(Collection<Message> backlog, Instant now) {
         refused.keySet().retainAll(backlog.stream().map(Message::id).toList());
         return all.until().isAfter(now)
                 ? Optional.empty()
@@ -39,7 +39,7 @@ public final class RetryBackoff {
     }
 
     /** Returns the time until the next message may be sent, or empty if the backlog is empty. */
-    public Optional<Duration> pause(Collection<Message> backlog, Instant now) {
+    public Optional<Duration> timeUntilNext(Collection<Message> backlog, Instant now) {
         return backlog.stream()
                 .map(this::until)
                 .min(Instant::compareTo)
@@ -48,7 +48,7 @@ public final class RetryBackoff {
     }
 
     /** Resets the receiver's delay after it accepted a message. */
-    public void accepted() {
+    public void recordAccepted() {
         all = NONE;
     }
 
@@ -57,14 +57,14 @@ public final class RetryBackoff {
      *
      * @param least the minimum delay that the receiver requested
      */
-    public void failed(Instant now, Duration least) {
+    public void recordFailure(Instant now, Duration least) {
         Wait next = all.again(now);
         Instant asked = now.plus(least);
         all = asked.isAfter(next.until()) ? new Wait(next.length(), asked) : next;
     }
 
     /** Delays only this message, which the receiver rejected. */
-    public void refused(Message message, Instant now) {
+    public void recordRejection(Message message, Instant now) {
         refused.merge(message.id(), NONE.again(now), (known, first) -> known.again(now));
     }
 

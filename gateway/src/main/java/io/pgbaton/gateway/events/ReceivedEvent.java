@@ -10,7 +10,7 @@ record ReceivedEvent(int partition, long offset, Envelope envelope) {
      * Returns a copy for a topic that was deleted. Its offset is before every position, so no
      * subscriber receives it.
      */
-    ReceivedEvent ofTopicThatIsGone() {
+    ReceivedEvent forDeletedTopic() {
         return new ReceivedEvent(partition, -1, envelope);
     }
 

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the Kafka topics from their beginning into an {@link EventMemory} that all subscribers
+ * Reads the Kafka topics from their beginning into an {@link EventBuffer} that all subscribers
  * share.
  */
 @ApplicationScoped
@@ -35,7 +35,7 @@ public class TopicReader {
     private static final Duration SILENT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final EventMemory memory = new EventMemory(PER_TOPIC, InstantSource.system());
+    private final EventBuffer memory = new EventBuffer(PER_TOPIC, InstantSource.system());
     private final KafkaClientService clients;
     private final Multi<ConsumerRecord<String, byte[]>> records;
     private final String bootstrap;
@@ -58,7 +58,7 @@ public class TopicReader {
      * Starts reading as soon as a broker's host name resolves. Kafka's client fails permanently if
      * none does.
      */
-    void begin(@Observes StartupEvent event) {
+    void startReading(@Observes StartupEvent event) {
         beginning = Thread.ofVirtual().name("events-begin").start(this::read);
     }
 
@@ -113,14 +113,14 @@ public class TopicReader {
     }
 
     /** Returns the buffer of events that have been read. */
-    public EventMemory memory() {
+    public EventBuffer memory() {
         return memory;
     }
 
     /**
      * Returns whether Kafka has responded recently, judging by the fetches since the previous call.
      */
-    public synchronized boolean answers() {
+    public synchronized boolean isReachable() {
         Fetches known = fetches;
         if (known == null) {
             KafkaConsumer<Object, Object> consumer = clients.getConsumer(CHANNEL);
@@ -131,7 +131,7 @@ public class TopicReader {
             fetches = known;
             contactAt = System.nanoTime();
         }
-        if (known.answeredSinceLastAsked()) {
+        if (known.respondedSinceLastCall()) {
             contactAt = System.nanoTime();
         }
         return System.nanoTime() - contactAt < SILENT.toNanos();

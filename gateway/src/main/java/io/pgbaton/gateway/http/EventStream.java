@@ -1,8 +1,8 @@
 package io.pgbaton.gateway.http;
 
 import io.pgbaton.events.Envelope;
-import io.pgbaton.gateway.events.EventMemory;
-import io.pgbaton.operations.news.CloudEventLine;
+import io.pgbaton.gateway.events.EventBuffer;
+import io.pgbaton.operations.eventtext.CloudEventLine;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
 import io.smallrye.mutiny.subscription.MultiEmitter;
@@ -21,12 +21,12 @@ final class EventStream {
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
 
-    private final EventMemory.Reading reading;
+    private final EventBuffer.Reading reading;
     private final @Nullable String cluster;
     private final Sse sse;
     private final Semaphore wanted = new Semaphore(0);
 
-    EventStream(EventMemory.Reading reading, @Nullable String cluster, Sse sse) {
+    EventStream(EventBuffer.Reading reading, @Nullable String cluster, Sse sse) {
         this.reading = reading;
         this.cluster = cluster;
         this.sse = sse;
@@ -65,7 +65,7 @@ final class EventStream {
     }
 
     private OutboundSseEvent next() throws InterruptedException {
-        if (reading.missed()) {
+        if (reading.skipMissed()) {
             return sse.newEventBuilder()
                     .name("missed")
                     .id(reading.position().toString())

@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.http;
 
-import io.pgbaton.gateway.events.EventMemory;
+import io.pgbaton.gateway.events.EventBuffer;
 import io.pgbaton.gateway.events.ReadPosition;
 import io.pgbaton.gateway.events.TopicReader;
 import io.smallrye.mutiny.Multi;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
 
     private final TopicReader events;
-    private final StreamFollowers followers;
+    private final StreamLimiter followers;
 
-    EventsResource(TopicReader events, StreamFollowers followers) {
+    EventsResource(TopicReader events, StreamLimiter followers) {
         this.events = events;
         this.followers = followers;
     }
@@ -52,9 +52,11 @@ public class EventsResource {
                     @Nullable String cluster,
             @HeaderParam("Last-Event-ID") @Nullable String last,
             @Context Sse sse) {
-        EventMemory memory = events.memory();
-        EventMemory.Reading reading =
-                last == null ? memory.fromNow() : memory.from(position(last.strip()));
+        EventBuffer memory = events.memory();
+        EventBuffer.Reading reading =
+                last == null
+                        ? memory.subscribeFromNow()
+                        : memory.subscribeFrom(position(last.strip()));
         return followers.admit(new EventStream(reading, cluster, sse).events());
     }
 

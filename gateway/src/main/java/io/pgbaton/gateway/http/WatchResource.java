@@ -25,9 +25,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class WatchResource {
 
     private final GatewayService service;
-    private final StreamFollowers followers;
+    private final StreamLimiter followers;
 
-    WatchResource(GatewayService service, StreamFollowers followers) {
+    WatchResource(GatewayService service, StreamLimiter followers) {
         this.service = service;
         this.followers = followers;
     }
@@ -44,6 +44,6 @@ public class WatchResource {
             content = @Content(schema = @Schema(type = SchemaType.STRING)))
     public Multi<OutboundSseEvent> watch(@Context Sse sse) {
         return followers.admit(
-                service.page().follow().map(page -> sse.newEventBuilder().data(page).build()));
+                service.page().subscribe().map(page -> sse.newEventBuilder().data(page).build()));
     }
 }

@@ -1,12 +1,12 @@
 package io.pgbaton.gateway.page;
 
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.EventType;
-import io.pgbaton.operations.news.EventLine;
-import io.pgbaton.operations.news.Story;
+import io.pgbaton.operations.eventtext.EventLine;
+import io.pgbaton.operations.eventtext.EventSummary;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
 import java.time.Instant;
@@ -53,10 +53,10 @@ public record Page(
                 ClusterStatus status,
                 Map<String, List<@Nullable Double>> lag,
                 @Nullable Recovery recovery) {
-            Outlook outlook = status.outlook();
+            FailureForecast outlook = status.outlook();
             return new Card(
                     Headline.of(status),
-                    outlook == null ? List.of() : outlook.told(),
+                    outlook == null ? List.of() : outlook.describe(),
                     lag,
                     status,
                     recovery);
@@ -113,7 +113,7 @@ public record Page(
          */
         public static Optional<Line> of(Envelope envelope) {
             Event event = envelope.data();
-            return Story.of(event)
+            return EventSummary.of(event)
                     .map(
                             text ->
                                     new Line(
@@ -124,7 +124,7 @@ public record Page(
                                                     .type()
                                                     .substring("io.pgbaton.".length()),
                                             text,
-                                            event.subject() + ": " + EventLine.what(event)));
+                                            event.subject() + ": " + EventLine.description(event)));
         }
     }
 }

@@ -40,14 +40,14 @@ public final class PageFeed {
     }
 
     /** Signals that the page's data may have changed. Does not block. */
-    public void changed() {
+    public void signalChange() {
         if (!browsers.isEmpty()) {
             changed.release();
         }
     }
 
     /** Returns an endless stream of the page's data as JSON. */
-    public Multi<String> follow() {
+    public Multi<String> subscribe() {
         return Multi.createFrom().<String>emitter(this::join, BackPressureStrategy.LATEST);
     }
 

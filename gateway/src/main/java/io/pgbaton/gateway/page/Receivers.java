@@ -4,7 +4,7 @@ import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.gateway.store.Mirror;
+import io.pgbaton.gateway.store.EtcdMirror;
 import io.pgbaton.operations.receivers.Delivery;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.util.List;
@@ -17,8 +17,8 @@ public final class Receivers {
     private Receivers() {}
 
     /** Returns all declared receivers, sorted by name. */
-    public static List<Page.ReceiverLine> of(Mirror mirror) {
-        return mirror.below(ReceiverKeys.declaredPrefix()).stream()
+    public static List<Page.ReceiverLine> of(EtcdMirror mirror) {
+        return mirror.entriesWithPrefix(ReceiverKeys.declaredPrefix()).stream()
                 .map(entry -> line(entry, mirror.view()))
                 .toList();
     }
@@ -29,7 +29,7 @@ public final class Receivers {
                 view.get(ReceiverKeys.delivery(name)).map(found -> found.value()).orElse(null);
         try {
             String yaml = view.read(entry, StoredSpec.class).value().yaml();
-            String format = ReceiverSpecReader.stored(yaml).format().name();
+            String format = ReceiverSpecReader.readStored(yaml).format().name();
             return new Page.ReceiverLine(
                     name,
                     format.toLowerCase(Locale.ROOT),

@@ -5,10 +5,10 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.Outlook;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Store;
@@ -82,7 +82,9 @@ public final class ClusterMetrics implements AutoCloseable {
         add(
                 meters,
                 "cluster.failover.possible",
-                s -> Optional.ofNullable(s.outlook()).stream().flatMap(o -> one(s, possible(o))));
+                s ->
+                        Optional.ofNullable(s.outlook()).stream()
+                                .flatMap(o -> one(s, failoverPossible(o))));
         add(meters, "alert", s -> s.alerts().stream().map(alert -> row(s, alert)));
         add(meters, "node.up", s -> s.nodes().stream().map(n -> up(s, n)));
         add(
@@ -98,7 +100,8 @@ public final class ClusterMetrics implements AutoCloseable {
                 meters,
                 "site.serves",
                 s ->
-                        site(s).map(
+                        currentSiteReport(s)
+                                .map(
                                         r ->
                                                 Row.of(
                                                         tags(s, "site", r.here()),
@@ -109,14 +112,21 @@ public final class ClusterMetrics implements AutoCloseable {
         add(
                 meters,
                 "site.other.answers",
-                s -> site(s).map(r -> Row.of(tags(s, "site", r.here()), number(r.otherAnswers()))));
+                s ->
+                        currentSiteReport(s)
+                                .map(
+                                        r ->
+                                                Row.of(
+                                                        tags(s, "site", r.here()),
+                                                        number(r.otherAnswers()))));
         add(
                 meters,
                 "site.behind.seconds",
                 s ->
-                        site(s).flatMap(
+                        currentSiteReport(s)
+                                .flatMap(
                                         r ->
-                                                r.behind(s.at()).stream()
+                                                r.standbySiteLag(s.at()).stream()
                                                         .map(
                                                                 age ->
                                                                         Row.of(
@@ -124,7 +134,7 @@ public final class ClusterMetrics implements AutoCloseable {
                                                                                         s, "site",
                                                                                         r.here()),
                                                                                 age.toSeconds()))));
-        add(meters, "backup.ended.timestamp.seconds", s -> runs(store, s));
+        add(meters, "backup.ended.timestamp.seconds", s -> backupAndDrillTimes(store, s));
     }
 
     private void add(
@@ -136,11 +146,11 @@ public final class ClusterMetrics implements AutoCloseable {
 
     /** Starts updating the metrics periodically. */
     public void start() {
-        timer.scheduleWithFixedDelay(this::look, 0, SECONDS, TimeUnit.SECONDS);
+        timer.scheduleWithFixedDelay(this::update, 0, SECONDS, TimeUnit.SECONDS);
     }
 
     /** Updates the metrics from the clusters' current statuses. */
-    void look() {
+    void update() {
         try {
             List<ClusterStatus> all = storeAnswers.getAsBoolean() ? statuses.get() : List.of();
             for (Metric metric : metrics) {
@@ -160,8 +170,8 @@ public final class ClusterMetrics implements AutoCloseable {
     }
 
     /** Returns the cluster's site report, unless it is missing or outdated. */
-    private static Stream<SiteReport> site(ClusterStatus status) {
-        return Stream.ofNullable(status.site()).filter(report -> report.holds(status.at()));
+    private static Stream<SiteReport> currentSiteReport(ClusterStatus status) {
+        return Stream.ofNullable(status.site()).filter(report -> report.validAt(status.at()));
     }
 
     private static Optional<Topology> topology(ClusterStatus status) {
@@ -172,11 +182,11 @@ public final class ClusterMetrics implements AutoCloseable {
      * Returns 1 if the cluster would survive the loss of its primary, which is the outlook's first
      * entry, and otherwise 0.
      */
-    private static int possible(Outlook outlook) {
+    private static int failoverPossible(FailureForecast outlook) {
         return number(outlook.losses().stream().findFirst().filter(l -> !l.harm()).isPresent());
     }
 
-    private static Row<?> row(ClusterStatus status, StandingAlert alert) {
+    private static Row<?> row(ClusterStatus status, FiringAlert alert) {
         return Row.of(
                 tags(
                         status,
@@ -190,7 +200,7 @@ public final class ClusterMetrics implements AutoCloseable {
     }
 
     private static Row<?> up(ClusterStatus status, NodeLine node) {
-        return Row.of(tags(status, "node", node.node()), number(!Headline.isGone(node)));
+        return Row.of(tags(status, "node", node.node()), number(!Headline.isDownOrUnknown(node)));
     }
 
     private static Stream<Row<?>> value(
@@ -213,7 +223,7 @@ public final class ClusterMetrics implements AutoCloseable {
      * Returns the end times of the latest backup and drill. If the latest run failed, the latest
      * successful one is reported as well.
      */
-    private static Stream<Row<?>> runs(Store store, ClusterStatus status) {
+    private static Stream<Row<?>> backupAndDrillTimes(Store store, ClusterStatus status) {
         List<Row<?>> rows = new ArrayList<>();
         for (RunKind kind : RunKind.values()) {
             Map<Boolean, Instant> ended = new TreeMap<>();
@@ -228,7 +238,7 @@ public final class ClusterMetrics implements AutoCloseable {
                                             tags(
                                                     status,
                                                     "kind",
-                                                    kind.word(),
+                                                    kind.label(),
                                                     "done",
                                                     done.toString()),
                                             at.getEpochSecond())));

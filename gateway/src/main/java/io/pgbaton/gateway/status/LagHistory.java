@@ -31,11 +31,11 @@ public final class LagHistory implements AutoCloseable {
 
     /** Starts sampling once a minute. */
     public void start() {
-        timer.scheduleAtFixedRate(this::look, 0, 1, TimeUnit.MINUTES);
+        timer.scheduleAtFixedRate(this::sample, 0, 1, TimeUnit.MINUTES);
     }
 
     /** Records each standby's current lag. */
-    void look() {
+    void sample() {
         try {
             add(statuses.get());
         } catch (RuntimeException e) {
@@ -50,7 +50,7 @@ public final class LagHistory implements AutoCloseable {
             for (ClusterStatus.NodeLine node : status.nodes()) {
                 List<@Nullable Double> minutes =
                         new ArrayList<>(of(status.cluster()).getOrDefault(node.node(), List.of()));
-                minutes.add(behind(node));
+                minutes.add(lagSeconds(node));
                 int surplus = Math.max(0, minutes.size() - MINUTES);
                 nodes.put(node.node(), minutes.subList(surplus, minutes.size()));
             }
@@ -63,7 +63,7 @@ public final class LagHistory implements AutoCloseable {
      * Returns a node's lag in seconds, or null if unknown. A standby that has all WAL has no lag,
      * however old the last commit is.
      */
-    private static @Nullable Double behind(ClusterStatus.NodeLine node) {
+    private static @Nullable Double lagSeconds(ClusterStatus.NodeLine node) {
         Long bytes = node.lagBytes();
         Double seconds = node.lagSeconds();
         if (bytes == null || seconds == null) {

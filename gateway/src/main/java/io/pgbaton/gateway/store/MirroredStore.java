@@ -1,8 +1,8 @@
 package io.pgbaton.gateway.store;
 
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreMember;
@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only {@link Store} that serves keys from a {@link Mirror}. */
-record MirroredStore(Mirror mirror, Store store) implements Store {
+/** A read-only {@link Store} that serves keys from a {@link EtcdMirror}. */
+record MirroredStore(EtcdMirror mirror, Store store) implements Store {
 
     @Override
     public <T> Optional<Versioned<T>> get(Key<T> key) {
@@ -25,7 +25,7 @@ record MirroredStore(Mirror mirror, Store store) implements Store {
 
     @Override
     public Snapshot list(String prefix) {
-        return new Snapshot(0, mirror.below(prefix));
+        return new Snapshot(0, mirror.entriesWithPrefix(prefix));
     }
 
     @Override
@@ -44,7 +44,7 @@ record MirroredStore(Mirror mirror, Store store) implements Store {
     }
 
     @Override
-    public OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         throw onlyRead();
     }
 

@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.gateway.domain.Message;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class AlertmanagerAlert {
     private AlertmanagerAlert() {}
 
     static List<Map<String, Object>> of(Message message, Runbook runbook, Instant now) {
-        StandingAlert alert = message.alert();
+        FiringAlert alert = message.alert();
         Map<String, Object> told = new LinkedHashMap<>();
         told.put(
                 "labels",
@@ -39,7 +39,7 @@ final class AlertmanagerAlert {
                         "pgbaton"));
         Map<String, String> annotations = new LinkedHashMap<>();
         annotations.put("summary", alert.text());
-        annotations.put("runbook", runbook.told());
+        annotations.put("runbook", runbook.urlOrReference());
         String address = runbook.address();
         if (address != null) {
             annotations.put("runbook_url", address);

@@ -1,13 +1,13 @@
 package io.pgbaton.gateway.webhook;
 
 import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.events.AlertOpened;
-import io.pgbaton.gateway.store.Mirror;
+import io.pgbaton.gateway.store.EtcdMirror;
 import io.pgbaton.operations.alerts.AlertBoard;
-import io.pgbaton.operations.alerts.TellingPace;
+import io.pgbaton.operations.alerts.AlertClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,8 +32,8 @@ final class DeciderWatch implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final Store store;
-    private final Mirror mirror;
-    private final @Nullable Fence fence;
+    private final EtcdMirror mirror;
+    private final @Nullable LeaderGuard fence;
     private final InstantSource clock;
     private final Map<String, AlertBoard> boards = new HashMap<>();
     private final Map<String, Instant> missingSince = new HashMap<>();
@@ -42,7 +42,7 @@ final class DeciderWatch implements AutoCloseable {
      * @param fence the fence of the gateway that is elected to send alerts; null for unfenced
      *     writes
      */
-    DeciderWatch(Store store, Mirror mirror, @Nullable Fence fence, InstantSource clock) {
+    DeciderWatch(Store store, EtcdMirror mirror, @Nullable LeaderGuard fence, InstantSource clock) {
         this.store = store;
         this.mirror = mirror;
         this.fence = fence;
@@ -53,24 +53,24 @@ final class DeciderWatch implements AutoCloseable {
      * Checks each adopted cluster. Does nothing while etcd is unreachable, because the deciders are
      * then unknown.
      */
-    void look() {
-        if (mirror.answers()) {
-            adopted().forEach(this::look);
+    void check() {
+        if (mirror.isReachable()) {
+            adopted().forEach(this::check);
         }
     }
 
-    private void look(String cluster) {
+    private void check(String cluster) {
         AlertBoard board =
                 boards.computeIfAbsent(
                         cluster, name -> new AlertBoard(store, name, fence, event -> {}));
         Instant now = clock.instant();
-        if (!mirror.below(Key.decider(cluster).path()).isEmpty()) {
+        if (!mirror.entriesWithPrefix(Key.decider(cluster).path()).isEmpty()) {
             missingSince.remove(cluster);
             board.clear(cluster, ALERT, now);
         } else if (!now.isBefore(
                 missingSince
                         .computeIfAbsent(cluster, name -> now)
-                        .plus(TellingPace.taken(PATIENCE)))) {
+                        .plus(AlertClock.toRealTime(PATIENCE)))) {
             board.open(
                     new AlertOpened(
                             cluster,
@@ -87,7 +87,7 @@ final class DeciderWatch implements AutoCloseable {
     private Set<String> adopted() {
         Set<String> names = new TreeSet<>();
         String prefix = Key.clustersPrefix();
-        mirror.below(prefix).stream()
+        mirror.entriesWithPrefix(prefix).stream()
                 .map(entry -> entry.path().substring(prefix.length()).split("/"))
                 .filter(parts -> parts.length == 2 && parts[1].equals("topology"))
                 .forEach(parts -> names.add(parts[0]));

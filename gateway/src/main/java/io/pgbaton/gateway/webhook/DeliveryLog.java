@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.operations.receivers.Delivery;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 interface DeliveryLog {
 
     /** Returns the alerts as last delivered to a receiver, by the alert's path. */
-    Map<String, StandingAlert> of(String receiver) throws InterruptedException;
+    Map<String, FiringAlert> of(String receiver) throws InterruptedException;
 
     /** Records that a receiver accepted an alert or, if {@code alert} is null, its resolution. */
-    void told(String receiver, String path, @Nullable StandingAlert alert)
+    void recordDelivered(String receiver, String path, @Nullable FiringAlert alert)
             throws InterruptedException;
 
     /** Records a receiver's delivery status. */
-    void delivery(String receiver, Delivery delivery) throws InterruptedException;
+    void recordStatus(String receiver, Delivery delivery) throws InterruptedException;
 }

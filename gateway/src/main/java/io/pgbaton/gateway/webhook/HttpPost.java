@@ -63,7 +63,7 @@ public final class HttpPost implements Post, AutoCloseable {
     public Answer send(ReceiverSpec receiver, Message message) {
         try {
             ServerAddress url = url(receiver);
-            return gone.contains(url) && !message.sample()
+            return gone.contains(url) && !message.testAlert()
                     ? gone(url, receiver)
                     : post(
                             receiver,
@@ -79,7 +79,7 @@ public final class HttpPost implements Post, AutoCloseable {
                 http.send(
                         url,
                         request -> request(request, webhook, url),
-                        status -> new OnlyStatus(),
+                        status -> new DiscardingBodySubscriber(),
                         timeout);
         try {
             return judged(answer.get(), url, receiver);
@@ -119,7 +119,7 @@ public final class HttpPost implements Post, AutoCloseable {
             // Discard the exception, because its message may contain the secret URL.
         }
         throw new IllegalArgumentException(
-                written(receiver)
+                urlSource(receiver)
                         + " has no URL in its first line; enter one that begins with https:// or http://");
     }
 
@@ -127,7 +127,7 @@ public final class HttpPost implements Post, AutoCloseable {
      * Returns the file that contains the receiver's URL or, if there is none, the name of the key
      * that sets it.
      */
-    private static String written(ReceiverSpec receiver) {
+    private static String urlSource(ReceiverSpec receiver) {
         Path file = receiver.urlFile();
         return file == null ? "urlFile" : file.toString();
     }
@@ -135,7 +135,7 @@ public final class HttpPost implements Post, AutoCloseable {
     private Answer gone(ServerAddress url, ReceiverSpec receiver) {
         return new Answer.Failed(
                 "%s no longer accepts messages (HTTP status %d), so none are sent; put another URL in %s, or run: pgbaton receivers remove %s"
-                        .formatted(url.host(), GONE, written(receiver), receiver.name()));
+                        .formatted(url.host(), GONE, urlSource(receiver), receiver.name()));
     }
 
     private Answer judged(HttpResponse<Void> response, ServerAddress url, ReceiverSpec receiver) {
@@ -162,7 +162,7 @@ public final class HttpPost implements Post, AutoCloseable {
                     new Answer.Failed(
                             said
                                     + ", a redirect, which is not followed; put the target URL in "
-                                    + written(receiver));
+                                    + urlSource(receiver));
             case 4 ->
                     switch (status) {
                         case 400, 413, 415, 422 ->
@@ -178,13 +178,13 @@ public final class HttpPost implements Post, AutoCloseable {
                                 new Answer.Failed(
                                         said
                                                 + ": its channel is archived, or the URL in "
-                                                + written(receiver)
+                                                + urlSource(receiver)
                                                 + " was revoked");
                         default ->
                                 new Answer.Failed(
                                         said
                                                 + "; check the URL in "
-                                                + written(receiver)
+                                                + urlSource(receiver)
                                                 + " and the receiver's secret");
                     };
             default -> new Answer.Failed(said + "; check the receiver");
@@ -204,7 +204,7 @@ public final class HttpPost implements Post, AutoCloseable {
             case ConnectException c ->
                     host
                             + " refuses connections or cannot be resolved; start the receiver, or correct "
-                            + written(receiver);
+                            + urlSource(receiver);
             case SSLException s ->
                     host
                             + " has a certificate that this gateway does not trust; add its CA to this"

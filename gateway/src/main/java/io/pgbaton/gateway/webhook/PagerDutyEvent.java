@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.gateway.domain.Message;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class PagerDutyEvent {
         if (message.over()) {
             return event;
         }
-        StandingAlert alert = message.alert();
+        FiringAlert alert = message.alert();
         event.put("client", "pgbaton");
         event.put(
                 "payload",
@@ -55,7 +55,7 @@ final class PagerDutyEvent {
                         "class",
                         alert.alert(),
                         "custom_details",
-                        Map.of("what to do", runbook.told())));
+                        Map.of("what to do", runbook.urlOrReference())));
         String address = runbook.address();
         if (address != null) {
             event.put("links", List.of(Map.of("href", address, "text", "Runbook")));

@@ -37,7 +37,10 @@ final class Proxies extends ProxySelector {
      * Returns the Proxy-Authorization header for a request to this URI, or null if none is needed.
      */
     @Nullable String authorization(URI to) {
-        return proxy(to).map(ServerAddress::login).map(BoundedHttp::ofUrl).orElse(null);
+        return proxy(to)
+                .map(ServerAddress::login)
+                .map(BoundedHttp::authorizationFromUrl)
+                .orElse(null);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.gateway.domain.Backlog;
 import io.pgbaton.gateway.domain.Message;
@@ -41,7 +41,7 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Duration AFTER_A_MISTAKE = Duration.ofSeconds(5);
 
     private final ReceiverSpec receiver;
-    private final Supplier<Map<String, StandingAlert>> alerts;
+    private final Supplier<Map<String, FiringAlert>> alerts;
     private final Post post;
     private final DeliveryLog log;
     private final InstantSource clock;
@@ -56,7 +56,7 @@ final class ReceiverWorker implements AutoCloseable {
      */
     ReceiverWorker(
             ReceiverSpec receiver,
-            Supplier<Map<String, StandingAlert>> alerts,
+            Supplier<Map<String, FiringAlert>> alerts,
             Post post,
             DeliveryLog log,
             InstantSource clock) {
@@ -106,15 +106,15 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    private void serve(Map<String, StandingAlert> told) throws InterruptedException {
+    private void serve(Map<String, FiringAlert> told) throws InterruptedException {
         while (true) {
             wake.drainPermits();
             List<Message> backlog = Backlog.of(receiver, alerts.get(), told, this::forgotten);
-            Optional<Message> due = backoff.due(backlog, clock.instant());
+            Optional<Message> due = backoff.nextDue(backlog, clock.instant());
             if (due.isPresent()) {
                 tell(due.get(), told);
             } else {
-                Duration pause = backoff.pause(backlog, clock.instant()).orElse(SLOW_TIMER);
+                Duration pause = backoff.timeUntilNext(backlog, clock.instant()).orElse(SLOW_TIMER);
                 boolean woken = wake.tryAcquire(pause.toMillis() + 1, TimeUnit.MILLISECONDS);
                 LOG.tracef("receiver=%s woken=%s", receiver.name(), woken);
             }
@@ -127,8 +127,7 @@ final class ReceiverWorker implements AutoCloseable {
                 && !clock.instant().isBefore(last.plus(REPEATED));
     }
 
-    private void tell(Message message, Map<String, StandingAlert> told)
-            throws InterruptedException {
+    private void tell(Message message, Map<String, FiringAlert> told) throws InterruptedException {
         Post.Answer answer = post.send(receiver, message);
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -136,28 +135,29 @@ final class ReceiverWorker implements AutoCloseable {
         Instant now = clock.instant();
         switch (answer) {
             case Post.Answer.Accepted accepted -> {
-                backoff.accepted();
+                backoff.recordAccepted();
                 toldAt.compute(message.path(), (path, last) -> message.over() ? null : now);
-                @Nullable StandingAlert next = message.over() ? null : message.alert();
+                @Nullable FiringAlert next = message.over() ? null : message.alert();
                 if (!Objects.equals(next, told.get(message.path()))) {
-                    log.told(receiver.name(), message.path(), next);
+                    log.recordDelivered(receiver.name(), message.path(), next);
                 }
                 told.compute(message.path(), (path, before) -> next);
-                goes(null, now);
+                recordDeliveryStatus(null, now);
             }
             case Post.Answer.Refused refused -> {
-                backoff.refused(message, now);
-                goes(refused.why(), now);
+                backoff.recordRejection(message, now);
+                recordDeliveryStatus(refused.why(), now);
             }
             case Post.Answer.Failed failed -> {
-                backoff.failed(now, failed.pause());
-                goes(failed.why(), now);
+                backoff.recordFailure(now, failed.pause());
+                recordDeliveryStatus(failed.why(), now);
             }
         }
     }
 
     /** Logs and records the delivery status, but only when it changes and not on every retry. */
-    private void goes(@Nullable String trouble, Instant now) throws InterruptedException {
+    private void recordDeliveryStatus(@Nullable String trouble, Instant now)
+            throws InterruptedException {
         Delivery before = delivery;
         if (before != null && Objects.equals(trouble, before.trouble())) {
             return;
@@ -172,6 +172,6 @@ final class ReceiverWorker implements AutoCloseable {
         boolean goesOn = trouble != null && before != null && before.trouble() != null;
         Delivery next = new Delivery(before != null && goesOn ? before.since() : now, trouble);
         delivery = next;
-        log.delivery(receiver.name(), next);
+        log.recordStatus(receiver.name(), next);
     }
 }

@@ -20,7 +20,7 @@ record Runbook(String place, @Nullable String page) {
      * Returns the URL or else a textual reference. That omits ".md", because chat programs would
      * turn a name such as "refusals.md" into a link.
      */
-    String told() {
+    String urlOrReference() {
         String address = address();
         return address == null ? "see pgbaton's docs, " + place.replace(".md#", ", ") : address;
     }

@@ -1,10 +1,10 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.LeaderElection;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.gateway.store.Mirror;
+import io.pgbaton.gateway.store.EtcdMirror;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,7 +27,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Store store;
-    private final Mirror mirror;
+    private final EtcdMirror mirror;
     private final Post post;
     private final InstantSource clock;
     private final LeaderElection election;
@@ -39,7 +39,12 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
      * @param address this gateway's {@code host:port}
      */
     public SenderElection(
-            Store store, Mirror mirror, Post post, InstantSource clock, String id, String address) {
+            Store store,
+            EtcdMirror mirror,
+            Post post,
+            InstantSource clock,
+            String id,
+            String address) {
         this.store = store;
         this.mirror = mirror;
         this.post = post;
@@ -53,11 +58,11 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     }
 
     @Override
-    public void onElected(Fence fence, Lease lease) {
+    public void onElected(LeaderGuard fence, Lease lease) {
         StoredDeliveryLog log = new StoredDeliveryLog(store, fence, lease);
         DeciderWatch deciders = new DeciderWatch(store, mirror, fence, clock);
-        SampleSender samples = new SampleSender(store, mirror, fence, post, clock);
-        changed();
+        TestAlertSender samples = new TestAlertSender(store, mirror, fence, post, clock);
+        signalChange();
         term = Thread.ofVirtual().name("alert-sender").start(() -> serve(log, deciders, samples));
     }
 
@@ -71,7 +76,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     }
 
     /** Signals that the alerts or receivers may have changed. Does not block. */
-    public void changed() {
+    public void signalChange() {
         wake.release();
     }
 
@@ -80,24 +85,28 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         election.close();
     }
 
-    private void serve(StoredDeliveryLog log, DeciderWatch deciders, SampleSender samples) {
+    private void serve(StoredDeliveryLog log, DeciderWatch deciders, TestAlertSender samples) {
         Workers workers =
                 new Workers(
                         receiver ->
                                 new ReceiverWorker(
-                                        receiver, () -> Told.alerts(mirror), post, log, clock));
+                                        receiver,
+                                        () -> StoredAlertConfig.alerts(mirror),
+                                        post,
+                                        log,
+                                        clock));
         try (deciders) {
             while (true) {
                 boolean changed = wake.tryAcquire(LOOK.toMillis(), TimeUnit.MILLISECONDS);
                 wake.drainPermits();
-                deciders.look();
-                if (changed && mirror.answers()) {
-                    workers.serve(Told.receivers(mirror));
-                    for (String name : gone()) {
+                deciders.check();
+                if (changed && mirror.isReachable()) {
+                    workers.reconcile(StoredAlertConfig.receivers(mirror));
+                    for (String name : removedReceivers()) {
                         log.forget(name);
                     }
                     workers.wake();
-                    samples.look();
+                    samples.sendPending();
                 }
             }
         } catch (InterruptedException e) {
@@ -106,13 +115,15 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     }
 
     /** Returns the receivers that were removed but still have delivery records in etcd. */
-    private Set<String> gone() {
+    private Set<String> removedReceivers() {
         Set<String> names = new TreeSet<>();
-        for (String prefix : List.of(ReceiverKeys.toldPrefix(), ReceiverKeys.deliveriesPrefix())) {
-            mirror.below(prefix)
+        for (String prefix :
+                List.of(ReceiverKeys.sentAlertsPrefix(), ReceiverKeys.deliveriesPrefix())) {
+            mirror.entriesWithPrefix(prefix)
                     .forEach(e -> names.add(e.path().substring(prefix.length()).split("/", 2)[0]));
         }
-        names.removeIf(name -> !mirror.below(ReceiverKeys.declared(name).path()).isEmpty());
+        names.removeIf(
+                name -> !mirror.entriesWithPrefix(ReceiverKeys.declared(name).path()).isEmpty());
         return names;
     }
 }

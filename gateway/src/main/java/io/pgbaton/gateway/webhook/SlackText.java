@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.gateway.domain.Message;
 import java.util.Map;
 
@@ -14,7 +14,7 @@ final class SlackText {
     private SlackText() {}
 
     static Map<String, Object> of(Message message, Runbook runbook) {
-        StandingAlert alert = message.alert();
+        FiringAlert alert = message.alert();
         String about = alert.subject().equals(message.cluster()) ? "" : " " + alert.subject();
         String text =
                 message.over()
@@ -27,7 +27,7 @@ final class SlackText {
                                         about,
                                         alert.text(),
                                         alert.alert(),
-                                        runbook.told());
+                                        runbook.urlOrReference());
         return Map.of("text", escaped(text), "mrkdwn", false);
     }
 

@@ -1,9 +1,9 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * until etcd responds or the term ends. After that nothing more is written, and the next sender
  * repeats the notifications that were not recorded.
  */
-record StoredDeliveryLog(Store store, Fence fence, Lease lease) implements DeliveryLog {
+record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements DeliveryLog {
 
     private static final Logger LOG = Logger.getLogger(StoredDeliveryLog.class);
     private static final Duration RETRY = Duration.ofMillis(250);
 
     @Override
-    public Map<String, StandingAlert> of(String receiver) throws InterruptedException {
-        String prefix = ReceiverKeys.toldPrefix(receiver);
+    public Map<String, FiringAlert> of(String receiver) throws InterruptedException {
+        String prefix = ReceiverKeys.sentAlertsPrefix(receiver);
         while (true) {
             try {
-                Map<String, StandingAlert> told = new HashMap<>();
+                Map<String, FiringAlert> told = new HashMap<>();
                 for (Store.RawEntry entry : store.list(prefix).entries()) {
                     told.put(
                             entry.path().substring(prefix.length()),
-                            store.read(entry, StandingAlert.class).value());
+                            store.read(entry, FiringAlert.class).value());
                 }
                 return told;
             } catch (StoreUnavailable e) {
@@ -46,20 +46,20 @@ record StoredDeliveryLog(Store store, Fence fence, Lease lease) implements Deliv
     }
 
     @Override
-    public void told(String receiver, String path, @Nullable StandingAlert alert)
+    public void recordDelivered(String receiver, String path, @Nullable FiringAlert alert)
             throws InterruptedException {
-        write(ReceiverKeys.told(receiver, path), alert);
+        write(ReceiverKeys.sentAlert(receiver, path), alert);
     }
 
     @Override
-    public void delivery(String receiver, Delivery delivery) throws InterruptedException {
+    public void recordStatus(String receiver, Delivery delivery) throws InterruptedException {
         write(ReceiverKeys.delivery(receiver), delivery);
     }
 
     /** Deletes the delivery records of a removed receiver. */
     void forget(String receiver) throws InterruptedException {
         for (String path : of(receiver).keySet()) {
-            told(receiver, path, null);
+            recordDelivered(receiver, path, null);
         }
         write(ReceiverKeys.delivery(receiver), null);
     }

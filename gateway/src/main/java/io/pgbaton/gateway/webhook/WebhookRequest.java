@@ -8,7 +8,7 @@ import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.gateway.domain.Message;
-import io.pgbaton.operations.news.CloudEventLine;
+import io.pgbaton.operations.eventtext.CloudEventLine;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

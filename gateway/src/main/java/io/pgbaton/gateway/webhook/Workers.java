@@ -24,7 +24,7 @@ final class Workers {
     /**
      * Starts and stops workers to match the currently declared receivers, which are given by name.
      */
-    void serve(Map<String, ReceiverSpec> declared) {
+    void reconcile(Map<String, ReceiverSpec> declared) {
         for (ReceiverWorker worker : Map.copyOf(workers).values()) {
             String name = worker.receiver().name();
             if (!worker.receiver().equals(declared.get(name))) {

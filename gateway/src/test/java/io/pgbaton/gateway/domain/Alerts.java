@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.domain;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,8 +13,8 @@ public final class Alerts {
 
     private Alerts() {}
 
-    public static StandingAlert alert(String name, String severity, Instant since) {
-        return new StandingAlert(
+    public static FiringAlert alert(String name, String severity, Instant since) {
+        return new FiringAlert(
                 "pg1", name, severity, "pg1 <needs> you & me", "refusals.md#" + name, since);
     }
 

@@ -4,7 +4,7 @@ import static io.pgbaton.gateway.domain.Alerts.NOON;
 import static io.pgbaton.gateway.domain.Alerts.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,7 @@ class BacklogTest {
 
     private static final String DISK = "orders/disk-full/pg1";
     private static final String GRANTS = "orders/grants/pg1";
-    private static final StandingAlert FULL = alert("disk-full", "critical", NOON);
+    private static final FiringAlert FULL = alert("disk-full", "critical", NOON);
 
     private final ReceiverSpec receiver = Alerts.receiver(Path.of("/url"), Path.of("/secret"));
 
@@ -43,10 +43,10 @@ class BacklogTest {
     @Test
     void shouldNotifyAgainIfAnAlertRefiresOrWorsensButNotIfItIsReworded() {
         // Given
-        StandingAlert back = alert("disk-full", "critical", NOON.plusSeconds(60));
-        StandingAlert worse = alert("disk-full", "warning", NOON);
-        StandingAlert reworded =
-                new StandingAlert("pg1", "disk-full", "critical", "other words", "-", NOON);
+        FiringAlert back = alert("disk-full", "critical", NOON.plusSeconds(60));
+        FiringAlert worse = alert("disk-full", "warning", NOON);
+        FiringAlert reworded =
+                new FiringAlert("pg1", "disk-full", "critical", "other words", "-", NOON);
 
         // When
         List<Message> again =
@@ -65,8 +65,8 @@ class BacklogTest {
     @Test
     void shouldSendResolutionsFirstAndThenTheOldestAlerts() {
         // Given
-        StandingAlert grants = alert("grants", "warning", NOON.minusSeconds(60));
-        Map<String, StandingAlert> told = Map.of("orders/gone/pg1", alert("gone", "info", NOON));
+        FiringAlert grants = alert("grants", "warning", NOON.minusSeconds(60));
+        Map<String, FiringAlert> told = Map.of("orders/gone/pg1", alert("gone", "info", NOON));
 
         // When
         List<Message> backlog =

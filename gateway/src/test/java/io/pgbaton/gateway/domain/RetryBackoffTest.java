@@ -26,46 +26,46 @@ class RetryBackoffTest {
 
         // When
         for (int i = 0; i < 8; i++) {
-            backoff.failed(now, Duration.ZERO);
-            Duration pause = backoff.pause(backlog, now).orElseThrow();
+            backoff.recordFailure(now, Duration.ZERO);
+            Duration pause = backoff.timeUntilNext(backlog, now).orElseThrow();
             pauses.add(pause.toSeconds());
             now = now.plus(pause);
         }
 
         // Then
         assertThat(pauses).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 60L, 60L);
-        assertThat(backoff.due(backlog, now)).contains(first);
-        assertThat(backoff.due(backlog, now.minusMillis(1))).isEmpty();
+        assertThat(backoff.nextDue(backlog, now)).contains(first);
+        assertThat(backoff.nextDue(backlog, now.minusMillis(1))).isEmpty();
     }
 
     @Test
     void shouldSendOtherMessagesWhileOneIsRejected() {
         // When
-        backoff.refused(first, NOON);
+        backoff.recordRejection(first, NOON);
 
         // Then
-        assertThat(backoff.due(backlog, NOON)).contains(second);
-        assertThat(backoff.due(backlog, NOON.plusSeconds(1))).contains(first);
-        assertThat(backoff.pause(List.of(first), NOON)).contains(Duration.ofSeconds(1));
+        assertThat(backoff.nextDue(backlog, NOON)).contains(second);
+        assertThat(backoff.nextDue(backlog, NOON.plusSeconds(1))).contains(first);
+        assertThat(backoff.timeUntilNext(List.of(first), NOON)).contains(Duration.ofSeconds(1));
     }
 
     @Test
     void shouldResetTheDelayOnceAMessageIsAccepted() {
         // Given
-        backoff.failed(NOON, Duration.ZERO);
-        backoff.failed(NOON.plusSeconds(1), Duration.ZERO);
+        backoff.recordFailure(NOON, Duration.ZERO);
+        backoff.recordFailure(NOON.plusSeconds(1), Duration.ZERO);
 
         // When
-        backoff.accepted();
+        backoff.recordAccepted();
 
         // Then
-        assertThat(backoff.due(backlog, NOON)).contains(first);
-        backoff.failed(NOON, Duration.ZERO);
-        assertThat(backoff.pause(backlog, NOON)).contains(Duration.ofSeconds(1));
+        assertThat(backoff.nextDue(backlog, NOON)).contains(first);
+        backoff.recordFailure(NOON, Duration.ZERO);
+        assertThat(backoff.timeUntilNext(backlog, NOON)).contains(Duration.ofSeconds(1));
     }
 
     @Test
     void shouldHaveNothingToWaitForWithoutABacklog() {
-        assertThat(backoff.pause(List.of(), NOON)).isEmpty();
+        assertThat(backoff.timeUntilNext(List.of(), NOON)).isEmpty();
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.gateway.store.Mirror;
+import io.pgbaton.gateway.store.EtcdMirror;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -17,7 +17,7 @@ class DeciderWatchTest {
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private final MemoryStore store = new MemoryStore();
-    private final Mirror mirror = new Mirror(store);
+    private final EtcdMirror mirror = new EtcdMirror(store);
     private Instant now = NOW;
     private final DeciderWatch watch = new DeciderWatch(store, mirror, null, () -> now);
 
@@ -32,7 +32,7 @@ class DeciderWatchTest {
         // Given
         begin("orders");
         store.delete(Key.decider("orders"));
-        await().until(() -> mirror.below(Key.decider("orders").path()).isEmpty());
+        await().until(() -> mirror.entriesWithPrefix(Key.decider("orders").path()).isEmpty());
 
         // When
         lookFor(30);
@@ -53,7 +53,7 @@ class DeciderWatchTest {
         // When
         for (int times = 0; times < 5; times++) {
             store.delete(Key.decider("orders"));
-            await().until(() -> mirror.below(Key.decider("orders").path()).isEmpty());
+            await().until(() -> mirror.entriesWithPrefix(Key.decider("orders").path()).isEmpty());
             lookFor(10);
             decides("orders");
             lookFor(10);
@@ -67,7 +67,7 @@ class DeciderWatchTest {
         store.put(new Key<>(Key.topology(cluster).path(), String.class), "adopted");
         decides(cluster);
         mirror.start();
-        await().until(mirror::answers);
+        await().until(mirror::isReachable);
     }
 
     private void decides(String cluster) {
@@ -75,12 +75,13 @@ class DeciderWatchTest {
         await().until(
                         () ->
                                 !mirror.loaded()
-                                        || !mirror.below(Key.decider(cluster).path()).isEmpty());
+                                        || !mirror.entriesWithPrefix(Key.decider(cluster).path())
+                                                .isEmpty());
     }
 
     private void lookFor(int seconds) {
         for (int second = 0; second <= seconds; second++) {
-            watch.look();
+            watch.check();
             now = now.plus(Duration.ofSeconds(1));
         }
     }

@@ -44,7 +44,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      *
      * @param origin the wall-clock time at which the monotonic clock was zero
      */
-    public static Cadence inTurn(
+    public static Cadence forVantage(
             NodeTarget node, String vantage, Duration interval, Instant origin) {
         Cadence first = of(node.address().node(), interval, node.refusedGap());
         long step = first.interval.toNanos();
@@ -62,7 +62,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      */
     public long nextProbe(OutcomeRun run) {
         long tick = nextTick(run.lastNanos());
-        if (!quick(run)) {
+        if (!needsEarlyProbe(run)) {
             return tick;
         }
         long confirming = nextOn(run.sinceNanos(), refusedGap.toNanos(), run.lastNanos());
@@ -79,8 +79,8 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      * probe may be the refusal that confirms the failure, and the verdict then needs the voters'
      * state at that time.
      */
-    public boolean alarmsBefore(@Nullable OutcomeRun last) {
-        return last != null && quick(last);
+    public boolean probesOthersBefore(@Nullable OutcomeRun last) {
+        return last != null && needsEarlyProbe(last);
     }
 
     /**
@@ -89,8 +89,8 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      * probe, which follows soon. Redundant probes would take CPU time on the nodes away from the
      * failover.
      */
-    public boolean alarmsAfter(@Nullable OutcomeRun before, OutcomeRun after) {
-        return before != null && before.outcome() != after.outcome() && !quick(after);
+    public boolean probesOthersAfter(@Nullable OutcomeRun before, OutcomeRun after) {
+        return before != null && before.outcome() != after.outcome() && !needsEarlyProbe(after);
     }
 
     private boolean confirmed(OutcomeRun run) {
@@ -101,7 +101,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
      * Returns whether the node is probed again early, which is the case after a refusal until a
      * second one has confirmed it.
      */
-    private boolean quick(OutcomeRun run) {
+    private boolean needsEarlyProbe(OutcomeRun run) {
         return run.outcome() == ProbeOutcome.REFUSED && !confirmed(run);
     }
 

@@ -27,7 +27,7 @@ public record HeartbeatResult(
      * Returns whether the server rejected the connection because it is starting up or shutting
      * down.
      */
-    boolean shut() {
+    boolean cannotConnectNow() {
         return label.equals(SHUT);
     }
 

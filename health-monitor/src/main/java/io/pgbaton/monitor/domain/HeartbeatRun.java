@@ -43,7 +43,8 @@ public record HeartbeatRun(
         HeartbeatRun known =
                 before != null && before.node.equals(node) && before.epoch == epoch ? before : null;
         HeartbeatOutcome outcome = result.outcome();
-        if (!result.issued() && (outcome == HeartbeatOutcome.UNANSWERED || result.shut())) {
+        if (!result.issued()
+                && (outcome == HeartbeatOutcome.UNANSWERED || result.cannotConnectNow())) {
             boolean hangs = known != null && known.outcome == HeartbeatOutcome.UNANSWERED;
             outcome = hangs ? HeartbeatOutcome.UNANSWERED : HeartbeatOutcome.FAILED;
         }

@@ -65,7 +65,7 @@ public record OutcomeRun(
      * Returns how long all probes have been refused or silent, or null if the latest probe was
      * neither.
      */
-    public @Nullable Duration missing() {
+    public @Nullable Duration missedFor() {
         return misses == null ? null : misses.length();
     }
 }

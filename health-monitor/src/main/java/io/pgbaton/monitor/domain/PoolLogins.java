@@ -47,7 +47,7 @@ public record PoolLogins(
                             concerns(user, failure),
                             failed.detail(),
                             worked);
-            case ProbeResult.NotAsked not -> new PoolLogins(null, true, not.trouble(), worked);
+            case ProbeResult.NotProbed not -> new PoolLogins(null, true, not.trouble(), worked);
             case ProbeResult.Answered answered -> this;
         };
     }
@@ -72,7 +72,7 @@ public record PoolLogins(
      * never been able to log in, its failure proves nothing about clients, and only a remark is
      * added.
      */
-    public PoolObserved in(PoolObserved seen, String user) {
+    public PoolObserved addTo(PoolObserved seen, String user) {
         if (!seen.reachable() || !seen.paused().isEmpty() || seen.logins() != null) {
             return seen;
         }

@@ -6,7 +6,7 @@ import io.pgbaton.events.PoolObserved;
 public interface PoolObserver extends AutoCloseable {
 
     /** Checks the pool once. Never throws: an unreachable pool also yields an observation. */
-    PoolObserved look(String cluster, String vantage);
+    PoolObserved check(String cluster, String vantage);
 
     @Override
     void close();

@@ -21,7 +21,7 @@ public sealed interface ProbeResult {
      *
      * @param trouble the problem and its remedy
      */
-    record NotAsked(String trouble) implements ProbeResult {}
+    record NotProbed(String trouble) implements ProbeResult {}
 
     /** The node responded with its state. */
     record Answered(NodeState state) implements Evidence {
@@ -50,7 +50,7 @@ public sealed interface ProbeResult {
             case RESTARTING -> new Failed(ProbeOutcome.RESTARTING, detail);
             case SILENT, BROKEN, UNIDENTIFIED -> new Failed(ProbeOutcome.SILENT, detail);
             case REJECTED, SQL -> new Failed(ProbeOutcome.REJECTED, detail);
-            case NOT_DIALLED -> new NotAsked(detail);
+            case NOT_DIALLED -> new NotProbed(detail);
         };
     }
 

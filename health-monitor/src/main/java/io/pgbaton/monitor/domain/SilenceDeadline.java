@@ -38,7 +38,7 @@ public record SilenceDeadline(Duration silence, Duration timeout) {
     }
 
     /** Returns whether a probe that starts now is the deciding one. */
-    public boolean decides(@Nullable OutcomeRun run, long now) {
+    public boolean isDecidingProbe(@Nullable OutcomeRun run, long now) {
         Misses misses = undecided(run);
         return misses != null && now >= deadline(misses);
     }

@@ -90,7 +90,9 @@ public record WatchPlan(
                                                 failover.vantages()))
                         .toList(),
                 spec.pools().stream().map(pool -> target(pool, spec)).toList(),
-                isSwitchedOver(view) || view.follows() ? null : heartbeat(view, spec));
+                isSwitchoverInProgress(view) || view.hasRemotePrimary()
+                        ? null
+                        : heartbeat(view, spec));
     }
 
     /**
@@ -116,7 +118,7 @@ public record WatchPlan(
      * Returns whether a switchover is in progress. Writes to the primary are then stopped, so no
      * heartbeat is written either.
      */
-    private static boolean isSwitchedOver(ClusterView view) {
+    private static boolean isSwitchoverInProgress(ClusterView view) {
         return view.recovering()
                 && view.journal() != null
                 && view.journal().value().kind() == Journal.Kind.SWITCHOVER;

@@ -94,12 +94,12 @@ class CadenceTest {
         // When
         List<Boolean> alarms =
                 List.of(
-                        CADENCE.alarmsAfter(null, well),
-                        CADENCE.alarmsAfter(well, first),
-                        CADENCE.alarmsAfter(first, early),
-                        CADENCE.alarmsAfter(early, confirmed),
-                        CADENCE.alarmsAfter(confirmed, back),
-                        CADENCE.alarmsAfter(back, silent));
+                        CADENCE.probesOthersAfter(null, well),
+                        CADENCE.probesOthersAfter(well, first),
+                        CADENCE.probesOthersAfter(first, early),
+                        CADENCE.probesOthersAfter(early, confirmed),
+                        CADENCE.probesOthersAfter(confirmed, back),
+                        CADENCE.probesOthersAfter(back, silent));
         // Then
         assertThat(alarms).containsExactly(false, false, false, false, true, true);
     }
@@ -113,10 +113,10 @@ class CadenceTest {
         // When
         List<Boolean> alarms =
                 List.of(
-                        CADENCE.alarmsBefore(null),
-                        CADENCE.alarmsBefore(well),
-                        CADENCE.alarmsBefore(refused),
-                        CADENCE.alarmsBefore(longDead));
+                        CADENCE.probesOthersBefore(null),
+                        CADENCE.probesOthersBefore(well),
+                        CADENCE.probesOthersBefore(refused),
+                        CADENCE.probesOthersBefore(longDead));
         // Then
         assertThat(alarms).containsExactly(false, false, true, false);
     }

@@ -46,7 +46,8 @@ class HeartbeatRunTest {
         "RESTARTING, 57P03, FAILED",
         "REJECTED, 53300, FAILED"
     })
-    void shouldDistinguishFailures(Kind kind, @Nullable String sqlState, HeartbeatOutcome expected) {
+    void shouldDistinguishFailures(
+            Kind kind, @Nullable String sqlState, HeartbeatOutcome expected) {
         // When
         HeartbeatResult result =
                 HeartbeatResult.of(new NodeException(kind, sqlState, "a text"), true);

@@ -55,7 +55,7 @@ class OutcomeRunTest {
             misses = missed(history.get(i)) ? misses + 1 : 0;
         }
         // Then
-        assertThat(run.missing())
+        assertThat(run.missedFor())
                 .isEqualTo(misses == 0 ? null : Duration.ofMillis((misses - 1) * 7L));
     }
 

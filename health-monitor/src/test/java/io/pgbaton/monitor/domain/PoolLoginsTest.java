@@ -30,7 +30,7 @@ class PoolLoginsTest {
             })
     void shouldReportUnknownIfItsOwnRoleNeverLoggedIn(String refused) {
         // When
-        PoolObserved seen = after(PoolLogins.NONE, refusal(refused)).in(seen(List.of()), "m");
+        PoolObserved seen = after(PoolLogins.NONE, refusal(refused)).addTo(seen(List.of()), "m");
 
         // Then
         assertThat(seen.logins()).isNull();
@@ -50,7 +50,7 @@ class PoolLoginsTest {
         // When
         PoolObserved.Logins told =
                 after(worked, refusal("FATAL: SASL authentication failed"))
-                        .in(seen(List.of()), "m")
+                        .addTo(seen(List.of()), "m")
                         .logins();
 
         // Then
@@ -69,7 +69,7 @@ class PoolLoginsTest {
         // When
         PoolObserved.Logins told =
                 after(PoolLogins.NONE, new NodeException(kind, null, "too many connections"))
-                        .in(seen(List.of()), "m")
+                        .addTo(seen(List.of()), "m")
                         .logins();
 
         // Then
@@ -83,7 +83,7 @@ class PoolLoginsTest {
         // When
         PoolObserved seen =
                 after(PoolLogins.NONE, new NodeException(Kind.SILENT, null, "no answer"))
-                        .in(seen(List.of("orders")), "m");
+                        .addTo(seen(List.of("orders")), "m");
 
         // Then
         assertThat(seen.logins()).isNull();

@@ -36,7 +36,7 @@ class ProbeResultTest {
         // When
         ProbeResult result = ProbeResult.of(failure);
         // Then
-        assertThat(result).isEqualTo(new ProbeResult.NotAsked("no password"));
+        assertThat(result).isEqualTo(new ProbeResult.NotProbed("no password"));
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.pgbaton.monitor.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -97,9 +97,9 @@ class WatchPlanTest {
         // When
         WatchPlan during = WatchPlan.of(with(topology("pg2", 2), journal));
         Journal over =
-                journal.in(RecoveryPhase.REVOKING)
-                        .in(RecoveryPhase.READOPTING)
-                        .in(RecoveryPhase.DONE);
+                journal.withPhase(RecoveryPhase.REVOKING)
+                        .withPhase(RecoveryPhase.READOPTING)
+                        .withPhase(RecoveryPhase.DONE);
         WatchPlan after = WatchPlan.of(with(topology("pg2", 2), over));
 
         // Then
@@ -109,8 +109,8 @@ class WatchPlanTest {
     }
 
     private static Topology topology(String primary, long epoch) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(Set.of("pg1")), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(Set.of("pg1")), 1);
         return new Topology(new Epoch(epoch), primary, rule, null, 2, Instant.EPOCH, "test");
     }
 

@@ -102,7 +102,7 @@ public final class ChaosRun {
         EarlierRounds earlierRounds = new EarlierRounds();
         PendingStarts pendingStarts = new PendingStarts();
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
-        new FullStrength(lab, etcd).await();
+        new ClusterHealth(lab, etcd).await();
         for (int i = first; i < plan.rounds().size(); i++) {
             List<PlannedFault> faults = injectable(lab, i);
             if (faults.isEmpty()) {
@@ -126,7 +126,7 @@ public final class ChaosRun {
             if (result.outcome() == Outcome.STUCK) {
                 return i + 1;
             }
-            if ((i + 1) % LOOKED_AT_EACH == 0 && !settled(lab, earlierRounds, etcd)) {
+            if ((i + 1) % LOOKED_AT_EACH == 0 && !verifyEarlierRounds(lab, earlierRounds, etcd)) {
                 earlierRounds = new EarlierRounds();
             }
         }
@@ -135,7 +135,7 @@ public final class ChaosRun {
         } catch (LabFailure e) {
             failed(lab, plan.rounds().size() - 1, e);
         }
-        settled(lab, earlierRounds, etcd);
+        verifyEarlierRounds(lab, earlierRounds, etcd);
         return plan.rounds().size();
     }
 
@@ -183,7 +183,7 @@ public final class ChaosRun {
      * Verifies that the data of all earlier rounds is still on the primary, and returns whether it
      * is.
      */
-    private boolean settled(Lab lab, EarlierRounds earlierRounds, EtcdJsonClient etcd) {
+    private boolean verifyEarlierRounds(Lab lab, EarlierRounds earlierRounds, EtcdJsonClient etcd) {
         Topology topology = etcd.get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
         List<Violation> missing;
         try (Connection primary = lab.node(topology.primary()).connect(Role.APP, "orders")) {

@@ -113,7 +113,7 @@ final class Round {
             Optional<HistoryJudgement> judgement = judge(history, load, after);
             List<Refusal> refusals = watch.refusals();
             violations.addAll(RefusalCheck.check(refusals, broken));
-            blame(before, after);
+            checkNeedlessFailover(before, after);
             return new RoundResult(
                     number,
                     struck,
@@ -139,7 +139,7 @@ final class Round {
     private Optional<Duration> heal(Load load, History history) {
         long begin = System.nanoTime();
         try {
-            new FullStrength(lab, etcd).await();
+            new ClusterHealth(lab, etcd).await();
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
             history.note("healthy after " + took.toMillis() + " ms");
             load.awaitService(SERVICE);
@@ -180,7 +180,7 @@ final class Round {
         }
     }
 
-    private void blame(Topology before, Topology after) {
+    private void checkNeedlessFailover(Topology before, Topology after) {
         if (!before.epoch().equals(after.epoch())
                 && planned.stream().noneMatch(fault -> fault.kind().mayMove())) {
             violations.add(

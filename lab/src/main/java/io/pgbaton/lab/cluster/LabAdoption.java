@@ -56,7 +56,7 @@ public final class LabAdoption {
         try {
             cli(lab, "apply", "-f", file.toString());
         } catch (LabFailure refused) {
-            awaitSecondThoughts(etcd, cluster, refused);
+            awaitAdoptionAfterFailure(etcd, cluster, refused);
         }
     }
 
@@ -79,7 +79,7 @@ public final class LabAdoption {
      * Waits for adoption after {@code apply} has failed. On a busy machine the cause may be a
      * timeout, and the coordinators retry automatically.
      */
-    private static void awaitSecondThoughts(
+    private static void awaitAdoptionAfterFailure(
             EtcdJsonClient etcd, String cluster, LabFailure refused) {
         try {
             Await.until(

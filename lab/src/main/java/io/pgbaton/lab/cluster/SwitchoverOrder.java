@@ -36,7 +36,7 @@ public final class SwitchoverOrder {
         new EtcdJsonClient(lab)
                 .put(
                         Key.switchover(LabClusterFile.CLUSTER),
-                        SwitchoverRequest.ask(
+                        SwitchoverRequest.request(
                                 UUID.randomUUID().toString(),
                                 "lab, away from " + primary,
                                 to,
@@ -68,7 +68,9 @@ public final class SwitchoverOrder {
         SwitchoverReport report = answer.report();
         return "%s: %s %s"
                 .formatted(
-                        answer.state(), answer.reason(), report == null ? "" : report.objections());
+                        answer.state(),
+                        answer.reason(),
+                        report == null ? "" : report.failedChecks());
     }
 
     /** Waits until the latest switchover request has finished. */

@@ -8,7 +8,7 @@ import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
-import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
@@ -35,11 +35,11 @@ final class BackupDemo {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final Lab lab;
-    private final RestoredOrders orders;
+    private final MarkerRows orders;
 
     private BackupDemo(Lab lab) {
         this.lab = lab;
-        this.orders = new RestoredOrders(lab);
+        this.orders = new MarkerRows(lab);
     }
 
     /** Starts a lab with WAL archiving, a backup-scheduler and one pool. */
@@ -141,7 +141,7 @@ final class BackupDemo {
         Await.until(
                 "the backup scheduled for " + due,
                 PATIENCE,
-                () -> etcd.get(key).filter(BackupRun::over).isPresent());
+                () -> etcd.get(key).filter(BackupRun::hasEnded).isPresent());
         BackupRun run = etcd.get(key).orElseThrow();
         Screen.say(
                 "backup %s, requested by the %s: %s"

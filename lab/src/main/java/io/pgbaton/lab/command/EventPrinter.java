@@ -4,9 +4,9 @@ import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.RecoveryAdvanced;
 import io.pgbaton.lab.drill.FailoverDrill;
-import io.pgbaton.operations.news.EventLine;
-import io.pgbaton.operations.news.RepeatedReports;
-import io.pgbaton.operations.news.Story;
+import io.pgbaton.operations.eventtext.EventLine;
+import io.pgbaton.operations.eventtext.EventSummary;
+import io.pgbaton.operations.eventtext.RepeatedReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
      */
     private static Optional<String> text(Event event) {
         return event instanceof RecoveryAdvanced step
-                ? Optional.of(EventLine.what(step))
-                : Story.of(event);
+                ? Optional.of(EventLine.description(step))
+                : EventSummary.of(event);
     }
 }

@@ -62,7 +62,7 @@ final class PatroniDemo {
     }
 
     private static boolean drill(
-            Lab lab, String what, FailoverDrill.Blow blow, Supplier<EventPrinter> printers)
+            Lab lab, String what, FailoverDrill.Trigger blow, Supplier<EventPrinter> printers)
             throws InterruptedException {
         Screen.say(what);
         try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND, blow)) {

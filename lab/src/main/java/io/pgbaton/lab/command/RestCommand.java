@@ -6,7 +6,7 @@ import io.pgbaton.lab.cluster.SmallCluster;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
-import io.pgbaton.lab.rest.Rest;
+import io.pgbaton.lab.rest.IdleUsage;
 import io.pgbaton.lab.rest.RestMeasurement;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ final class RestCommand implements Callable<Integer> {
 
     private static RestResult measure(Lab lab, List<SmallCluster> further) {
         Screen.say("waiting until the lab is idle, then measuring for a minute");
-        Rest rest = new RestMeasurement(lab, further).take();
+        IdleUsage rest = new RestMeasurement(lab, further).take();
         String clusters = rest.clusters() == 1 ? "1 cluster" : rest.clusters() + " clusters";
         Screen.say("idle resource usage with " + clusters);
         RestTable.of(rest.costs()).forEach(Screen::show);

@@ -2,14 +2,14 @@ package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.rest.Cost;
-import io.pgbaton.lab.rest.Rest;
+import io.pgbaton.lab.rest.IdleUsage;
 import java.util.List;
 
 /**
  * The results of {@code bench rest} for one number of clusters: the idle resource usage, and the
  * failover that followed.
  */
-record RestResult(Rest rest, DrillOutcome failover) {
+record RestResult(IdleUsage rest, DrillOutcome failover) {
 
     /**
      * Returns whether no primary changed during the idle measurement, and the failover succeeded.

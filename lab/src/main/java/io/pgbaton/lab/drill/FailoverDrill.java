@@ -60,7 +60,7 @@ public final class FailoverDrill implements AutoCloseable {
     private final EtcdJsonClient etcd;
     private final int connections;
     private final int perSecond;
-    private final Blow blow;
+    private final Trigger blow;
     private final boolean told;
     private final List<Envelope> heard = new CopyOnWriteArrayList<>();
     private final LabEvents feed;
@@ -76,7 +76,7 @@ public final class FailoverDrill implements AutoCloseable {
     }
 
     /** Creates a drill with a trigger other than {@link Lab#kill}. */
-    public FailoverDrill(Lab lab, int connections, int perSecond, Blow blow) {
+    public FailoverDrill(Lab lab, int connections, int perSecond, Trigger blow) {
         this(lab, connections, perSecond, blow, WITH_OBSERVATIONS, true);
     }
 
@@ -92,12 +92,17 @@ public final class FailoverDrill implements AutoCloseable {
      * Creates a drill for benchmarks. It does not consume the high-volume observations, so as not
      * to affect the measurement.
      */
-    public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Blow blow) {
+    public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Trigger blow) {
         return new FailoverDrill(lab, connections, perSecond, blow, DECISIONS, true);
     }
 
     private FailoverDrill(
-            Lab lab, int connections, int perSecond, Blow blow, Set<Topic> topics, boolean told) {
+            Lab lab,
+            int connections,
+            int perSecond,
+            Trigger blow,
+            Set<Topic> topics,
+            boolean told) {
         this.lab = lab;
         this.blow = blow;
         this.told = told;
@@ -116,7 +121,7 @@ public final class FailoverDrill implements AutoCloseable {
 
     /** The action that triggers the failover or switchover. */
     @FunctionalInterface
-    public interface Blow {
+    public interface Trigger {
         /** Runs the action, without waiting for its consequences. */
         void strike(Lab lab, String primary);
     }

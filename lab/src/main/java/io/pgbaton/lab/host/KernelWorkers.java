@@ -23,7 +23,7 @@ public final class KernelWorkers {
     private KernelWorkers() {}
 
     /** Gives the kernel threads priority over all servers, for as long as a lab is running. */
-    public static void goFirst() {
+    public static void raisePriority() {
         urgent().forEach(worker -> Threads.rank(worker, BEFORE_ALL_SERVERS));
     }
 

@@ -15,7 +15,7 @@ public enum Priority {
     /** The highest priority, for servers that all others wait for: etcd and PgBouncer. */
     AWAITED(4),
     /** The priority of PostgreSQL. */
-    DECIDED_ON(3),
+    DATABASE(3),
     /**
      * The priority of the coordinators and configurators. Applied only after startup, because a
      * starting JVM would stall the clients for a second.

@@ -138,7 +138,7 @@ public record RunFolder(Path folder) {
      * Deletes this run's data, and the logs of all but the latest runs and those marked with {@link
      * #keep}.
      */
-    public void tidy() {
+    public void deleteDataAndOldRuns() {
         unmount();
         remove(folder.resolve("servers"));
         remove(pids());

@@ -54,7 +54,7 @@ public final class RestMeasurement {
     }
 
     /** Waits until the lab is idle, and then measures for a minute. */
-    public Rest take() {
+    public IdleUsage take() {
         awaitRest();
         pass(SETTLING);
         lab.settle(CALM);
@@ -72,7 +72,7 @@ public final class RestMeasurement {
         }
         int own = services.size();
         costs.add(own, Cost.together("all of pgbaton", costs.subList(0, own)));
-        return new Rest(1 + further.size(), costs, moved(epochs));
+        return new IdleUsage(1 + further.size(), costs, moved(epochs));
     }
 
     /**

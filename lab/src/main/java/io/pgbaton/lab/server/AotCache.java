@@ -34,8 +34,8 @@ public record AotCache(Path file, Path recording) {
     }
 
     /**
-     * Returns the cache in a directory that holds no other cache, because {@link #keep} deletes all
-     * other files there.
+     * Returns the cache in a directory that holds no other cache, because {@link #install} deletes
+     * all other files there.
      */
     static AotCache in(Path folder, String name, List<Path> jars, RunFolder run) {
         int key = jars.stream().mapToInt(AotCache::fingerprint).reduce(17, (a, b) -> 31 * a + b);
@@ -68,7 +68,7 @@ public record AotCache(Path file, Path recording) {
     }
 
     /** Installs the recording of a JVM that has exited as the cache, if there is a recording. */
-    void keep() {
+    void install() {
         try {
             Files.move(recording, file);
             remove(file.resolveSibling("."), path -> !path.normalize().equals(file));

@@ -45,7 +45,7 @@ final class BaseBackup {
                 new StringBuilder(
                         PostgresSettings.primaryConnection(
                                 node.name(), from.address(), node.secrets().passFile()));
-        settings.append("synchronous_standby_names = '%s'\n".formatted(StandbyNames.NONE));
+        settings.append("synchronous_standby_names = '%s'\n".formatted(StandbyNames.UNSATISFIABLE));
         slot(node, from)
                 .ifPresent(slot -> settings.append("primary_slot_name = '%s'\n".formatted(slot)));
         try {

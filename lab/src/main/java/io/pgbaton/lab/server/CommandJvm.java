@@ -63,7 +63,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
             Files.writeString(data.resolve("PG_VERSION"), "17\n");
             Files.writeString(data.resolve("standby.signal"), "");
             Commands.run(command.toArray(String[]::new));
-            cache().keep();
+            cache().install();
         } catch (IOException | LabFailure e) {
             // Continue without a cache; the next lab's nodes restart as slowly as this one's.
         }

@@ -87,7 +87,7 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
 
     @Override
     public void keepRecording() {
-        cache().keep();
+        cache().install();
     }
 
     private AotCache cache() {

@@ -137,7 +137,7 @@ public record PgbatonService(
      * infrastructure servers start first.
      */
     @Override
-    public boolean foundation() {
+    public boolean isInfrastructure() {
         return false;
     }
 
@@ -148,7 +148,7 @@ public record PgbatonService(
 
     @Override
     public void keepRecording() {
-        cache().keep();
+        cache().install();
     }
 
     private AotCache cache() {

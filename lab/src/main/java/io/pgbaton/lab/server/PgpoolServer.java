@@ -85,7 +85,7 @@ public record PgpoolServer(
                                 "-a",
                                 file("pool_hba.conf").toString()))
                 .withHostsFile(new LabNames(run).poolHosts())
-                .with(Priority.DECIDED_ON);
+                .with(Priority.DATABASE);
     }
 
     /** Returns whether a client can reach a node through pgpool-II. Its port opens much earlier. */

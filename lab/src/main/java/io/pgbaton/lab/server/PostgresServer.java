@@ -111,10 +111,10 @@ public record PostgresServer(
     public Launch launch() {
         if (patroni != null) {
             return Launch.asPostgres(List.of("patroni", patroniFile().toString()))
-                    .with(Priority.DECIDED_ON);
+                    .with(Priority.DATABASE);
         }
         return Launch.asPostgres(List.of(programs() + "postgres", "-D", data().toString()))
-                .with(small ? Priority.USUAL : Priority.DECIDED_ON);
+                .with(small ? Priority.USUAL : Priority.DATABASE);
     }
 
     /** Returns whether the server responds to a login. A rejected password also counts as ready. */

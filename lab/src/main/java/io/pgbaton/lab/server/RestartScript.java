@@ -111,7 +111,7 @@ public record RestartScript(
                         .formatted(
                                 ServerProcess.SUPERVISE.replace("'", "'\\''"),
                                 String.join(" ", processes.places("$node", "$host")),
-                                Priority.DECIDED_ON.script().replace("'", "'\\''"));
+                                Priority.DATABASE.script().replace("'", "'\\''"));
         RunFolder.writeAtomically(
                 path(),
                 TEXT.formatted(

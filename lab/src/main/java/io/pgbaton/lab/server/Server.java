@@ -45,7 +45,7 @@ public interface Server {
      * Returns whether this is an infrastructure server that others depend on. The remaining servers
      * start after these are ready.
      */
-    default boolean foundation() {
+    default boolean isInfrastructure() {
         return true;
     }
 

@@ -74,11 +74,11 @@ public record SitesCluster(Lab lab) {
     }
 
     /**
-     * Waits until the cluster is fully healthy (see {@link Wholeness}), and returns the current
+     * Waits until the cluster is fully healthy (see {@link TwoSiteHealth}), and returns the current
      * topology.
      */
     public Topology awaitWhole() {
-        new Wholeness(this).await();
+        new TwoSiteHealth(this).await();
         return topology(Site.of(topology(Site.A).primary()));
     }
 }

@@ -24,21 +24,21 @@ public final class EtcdData {
     }
 
     /** Restarts every member with an empty data directory. */
-    public void lose() {
+    public void wipe() {
         members.forEach(lab::kill);
         members.forEach(member -> Commands.run("rm", "-r", files(member)));
         start();
     }
 
     /** Saves a copy of every member's data directory, and restarts the members. */
-    void copy() {
+    void saveCopy() {
         members.forEach(lab::kill);
         members.forEach(member -> Commands.run("cp", "-a", files(member), kept(member)));
         start();
     }
 
-    /** Restarts every member from the copy that {@link #copy} saved. */
-    void putBack() {
+    /** Restarts every member from the copy that {@link #saveCopy} saved. */
+    void restoreCopy() {
         members.forEach(lab::kill);
         members.forEach(
                 member -> {

@@ -55,7 +55,7 @@ class EtcdLostIT {
             Topology before = ADOPTED.topology();
 
             // When
-            etcd.lose();
+            etcd.wipe();
 
             // Then
             assertCalled();
@@ -79,7 +79,7 @@ class EtcdLostIT {
     @Test
     void shouldNotRelyOnAnOldCopyOfEtcd() {
         // Given
-        etcd.copy();
+        etcd.saveCopy();
         Health.await(lab);
         SwitchoverOrder.carryOut(lab, ADOPTED.topology().primary());
         Health.await(lab);
@@ -88,7 +88,7 @@ class EtcdLostIT {
             ADOPTED.awaitWrites(load);
 
             // When
-            etcd.putBack();
+            etcd.restoreCopy();
 
             // Then
             assertCalled();

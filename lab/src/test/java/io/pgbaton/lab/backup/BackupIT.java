@@ -7,7 +7,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.drill.Health;
-import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the backup scenarios with pgBackRest. */
-class BackupIT extends BackupStories {
+class BackupIT extends BackupScenarios {
 
     @RegisterExtension
     static final AdoptedLab LAB =
@@ -134,7 +134,7 @@ class BackupIT extends BackupStories {
         String told = LabAdoption.cli(lab, "backup", "now");
         LabAdoption.cli(lab, "drill", "now");
         Commands.run("sh", "-c", "rm -r " + lab.repository().files() + "/backup/orders/2*");
-        RestoredOrders orders = new RestoredOrders(lab);
+        MarkerRows orders = new MarkerRows(lab);
         orders.commit("fifth");
         Path link = Files.createSymbolicLink(lab.run().of("link"), orders.folder().getParent());
         LabAdoption.cli(lab, "restore", "--to", link.resolve("data").toString(), "--latest");

@@ -2,7 +2,7 @@ package io.pgbaton.lab.backup;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.pgbaton.backup.CopyPages;
+import io.pgbaton.backup.CopyVerifier;
 import io.pgbaton.backup.Restored;
 import io.pgbaton.lab.host.Commands;
 import java.io.IOException;
@@ -50,6 +50,6 @@ class CopyPagesIT {
                         BIN + "pg_ctl");
 
         // Then
-        assertThatCode(() -> CopyPages.check(copy)).doesNotThrowAnyException();
+        assertThatCode(() -> CopyVerifier.check(copy)).doesNotThrowAnyException();
     }
 }

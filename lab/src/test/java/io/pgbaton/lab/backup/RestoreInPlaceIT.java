@@ -12,7 +12,7 @@ import io.pgbaton.lab.adoption.EtcdData;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
-import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.fault.StoppedProcess;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
@@ -252,8 +252,8 @@ class RestoreInPlaceIT {
         List<String> others = new ArrayList<>(List.of("pg1", "pg2", "pg3"));
         others.forEach(lab::kill);
         others.remove(old);
-        others.forEach(RestoreInPlaceIT::installAnew);
-        new EtcdData(lab, "etcd1").lose();
+        others.forEach(RestoreInPlaceIT::replaceWithEmptyDatabase);
+        new EtcdData(lab, "etcd1").wipe();
 
         // When
         restore("--latest", "-f", LabClusterFile.write(lab, "0s").toString(), "--gone", old);
@@ -266,8 +266,8 @@ class RestoreInPlaceIT {
         assertServes();
     }
 
-    private static RestoredOrders orders() {
-        return new RestoredOrders(LAB.lab());
+    private static MarkerRows orders() {
+        return new MarkerRows(LAB.lab());
     }
 
     private static String restore(String... more) {
@@ -293,7 +293,7 @@ class RestoreInPlaceIT {
      * Replaces the node's data with an empty database and keeps its configuration, as on a new
      * host.
      */
-    private static void installAnew(String node) {
+    private static void replaceWithEmptyDatabase(String node) {
         String data = data(node);
         Commands.runAsPostgres(
                 "",

@@ -6,7 +6,7 @@ import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
-import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
@@ -67,7 +67,7 @@ class S3IT {
 
     private final Lab lab = LAB.lab();
     private final S3Server s3 = lab.s3();
-    private final RestoredOrders orders = new RestoredOrders(lab);
+    private final MarkerRows orders = new MarkerRows(lab);
 
     @Test
     @Order(1)
@@ -81,7 +81,7 @@ class S3IT {
         restore();
 
         // Then
-        assertThat(BackupStories.backups(lab)).hasSize(1);
+        assertThat(BackupScenarios.backups(lab)).hasSize(1);
         assertThat(orders.restored()).containsExactly("first");
     }
 
@@ -118,20 +118,20 @@ class S3IT {
         // Given
         primary().asSuperuser(MUCH);
         awaitArchived();
-        List<String> before = BackupStories.backups(lab);
+        List<String> before = BackupScenarios.backups(lab);
 
         // When
         String told = broken(s3::uploading, "backup", "now");
 
         // Then
         assertThat(told).contains("127.0.0.32:443 is unreachable");
-        assertThat(BackupStories.backups(lab)).isEqualTo(before);
+        assertThat(BackupScenarios.backups(lab)).isEqualTo(before);
 
         // When
         LabAdoption.cli(lab, "backup", "now");
 
         // Then
-        assertThat(BackupStories.backups(lab).getLast()).isGreaterThan(before.getLast());
+        assertThat(BackupScenarios.backups(lab).getLast()).isGreaterThan(before.getLast());
     }
 
     @Test

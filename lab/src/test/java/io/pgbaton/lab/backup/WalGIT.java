@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * it.
  */
 @EnabledIf(value = "installed", disabledReason = "no wal-g is on the PATH")
-class WalGIT extends BackupStories {
+class WalGIT extends BackupScenarios {
 
     @RegisterExtension
     static final AdoptedLab LAB =

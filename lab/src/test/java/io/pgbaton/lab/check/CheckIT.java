@@ -27,10 +27,11 @@ class CheckIT {
     @ValueSource(ints = {14, 18})
     void shouldFindAClusterFromOneStandbyAndChangeNothing(int major, @TempDir Path folder)
             throws IOException {
-        try (Strangers servers = Strangers.of(major)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(major)) {
             // Given
-            Stranger db1 = servers.primary("max_connections = 120", "log_line_prefix = '%a '");
-            Stranger db2 = servers.standby(db1);
+            UnmanagedServer db1 =
+                    servers.primary("max_connections = 120", "log_line_prefix = '%a '");
+            UnmanagedServer db2 = servers.standby(db1);
             servers.standby(servers.standby(db1));
             db1.set("wal_keep_size", "0");
             String nextId = "select pg_snapshot_xmax(pg_current_snapshot())";
@@ -38,12 +39,12 @@ class CheckIT {
             Path file = folder.resolve("cluster.yaml");
 
             // When
-            Checked checked =
+            CheckResult checked =
                     servers.check(
                             "host=" + db2.address() + " user=watcher", "--write", file.toString());
 
             // Then
-            assertThat(checked.said())
+            assertThat(checked.outputAsLine())
                     .startsWith(
                             "If 10.77.0.1 died now, db2, db3 or db4 could take over. No failover manager was detected, so whether a standby would be promoted automatically is unknown. The last confirmed commits could be lost")
                     .contains("standby of db3", "wal_keep_size is 0")
@@ -61,11 +62,11 @@ class CheckIT {
 
     @Test
     void shouldReportNoDataLossOnlyWhileThatIsTrue() {
-        try (Strangers servers = Strangers.of(14)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(14)) {
             // Given
-            Stranger db1 = servers.primary();
-            Stranger db2 = servers.standby(db1);
-            Stranger db3 = servers.standby(db1, "port = 5433");
+            UnmanagedServer db1 = servers.primary();
+            UnmanagedServer db2 = servers.standby(db1);
+            UnmanagedServer db3 = servers.standby(db1, "port = 5433");
             db1.set(SYNCHRONOUS, "db3, db2");
             db1.await(
                     "exists (select from pg_stat_replication where sync_state = 'sync' and application_name = 'db3')");
@@ -78,7 +79,7 @@ class CheckIT {
             assertThat(unseen.path("loss").asText()).isEqualTo("unknown");
             assertThat(unseen.path("unknown").toString()).contains("db3 at 10.77.0.3");
 
-            assertThat(servers.check(both).said())
+            assertThat(servers.check(both).outputAsLine())
                     .contains(
                             "No confirmed commit would be lost, if db3 is promoted.",
                             "db2, db3: would not wait for any standby once it is promoted");
@@ -88,7 +89,7 @@ class CheckIT {
                     "alter role app set synchronous_commit = off",
                     "\\c shop",
                     "create unlogged table carts ()");
-            assertThat(servers.check(both).said())
+            assertThat(servers.check(both).outputAsLine())
                     .contains(
                             "Only the last commits of role app and all rows of unlogged tables could be lost",
                             "database shop has 1 unlogged table");
@@ -99,25 +100,26 @@ class CheckIT {
                     .endsWith("1000");
 
             db2.sql("select pg_promote()");
-            Checked split = servers.check("host=10.77.0.2,10.77.0.3 port=5432,5433 user=watcher");
-            assertThat(split.said()).startsWith("The cluster has a split brain");
+            CheckResult split =
+                    servers.check("host=10.77.0.2,10.77.0.3 port=5432,5433 user=watcher");
+            assertThat(split.outputAsLine()).startsWith("The cluster has a split brain");
             assertThat(split.status()).isEqualTo(1);
         }
     }
 
     @Test
     void shouldReportTheMostSevereRiskFirst() throws IOException {
-        try (Strangers servers = Strangers.of(14)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(14)) {
             // Given
-            Stranger db1 =
+            UnmanagedServer db1 =
                     servers.primary(
                             "wal_level = logical",
                             "archive_mode = on",
                             "wal_buffers = 1MB",
                             "wal_keep_size = 1GB");
-            Stranger db2 = servers.standby(db1);
-            Stranger db3 = servers.standby(db1);
-            Stranger db4 = servers.standby(db1, "max_connections = 200");
+            UnmanagedServer db2 = servers.standby(db1);
+            UnmanagedServer db3 = servers.standby(db1);
+            UnmanagedServer db4 = servers.standby(db1, "max_connections = 200");
             db1.sql("select pg_create_logical_replication_slot('cdc', 'pgoutput')");
             db2.sql("select pg_wal_replay_pause()");
             Files.writeString(
@@ -137,11 +139,11 @@ class CheckIT {
             db1.set(SYNCHRONOUS, "db9");
 
             // When
-            Checked checked = servers.check("postgresql://postgres@10.77.0.1,10.77.0.1:1");
+            CheckResult checked = servers.check("postgresql://postgres@10.77.0.1,10.77.0.1:1");
 
             // Then
             assertThat(checked.status()).isEqualTo(1);
-            assertThat(checked.said())
+            assertThat(checked.outputAsLine())
                     .startsWith("If 10.77.0.1 died now, db4 could take over.")
                     .containsSubsequence(
                             "critical 10.77.0.1: commits are blocked",
@@ -161,14 +163,16 @@ class CheckIT {
 
     @Test
     void shouldIdentifyStandbysOfOneNameByTheirOwnWalPositions() {
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given: the standbys connect from addresses at which they do not listen.
-            Stranger db1 = servers.primary();
-            Stranger db2 = servers.standby(db1, "listen_addresses = '10.77.0.2'");
-            Stranger db3 = servers.standby(db1, "listen_addresses = '10.77.0.3'");
-            for (Stranger standby : List.of(db2, db3)) {
+            UnmanagedServer db1 = servers.primary();
+            UnmanagedServer db2 = servers.standby(db1, "listen_addresses = '10.77.0.2'");
+            UnmanagedServer db3 = servers.standby(db1, "listen_addresses = '10.77.0.3'");
+            for (UnmanagedServer standby : List.of(db2, db3)) {
                 standby.connectFrom(standby.address() + "0", db1);
-                standby.set("primary_conninfo", Strangers.conninfo(db1, "pgautofailover_standby"));
+                standby.set(
+                        "primary_conninfo",
+                        UnmanagedServers.conninfo(db1, "pgautofailover_standby"));
             }
             db1.await(
                     "count(*) = 2 from pg_stat_replication where application_name = 'pgautofailover_standby' and replay_lsn is not null");
@@ -177,8 +181,8 @@ class CheckIT {
             boolean second =
                     db1.sql("select client_addr from pg_stat_replication where sync_state = 'sync'")
                             .equals("10.77.0.20");
-            Stranger synchronous = second ? db2 : db3;
-            Stranger stalled = second ? db3 : db2;
+            UnmanagedServer synchronous = second ? db2 : db3;
+            UnmanagedServer stalled = second ? db3 : db2;
             stalled.run(
                     "/bin/sh",
                     "-c",
@@ -186,13 +190,16 @@ class CheckIT {
             db1.sql("insert into orders select generate_series(1, 90000)");
 
             // When
-            Checked both = servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.3,10.77.0.2");
-            Checked swapped = servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.2,10.77.0.3");
-            Checked one = servers.check("-U", "watcher", "-h", "10.77.0.1," + stalled.address());
+            CheckResult both =
+                    servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.3,10.77.0.2");
+            CheckResult swapped =
+                    servers.check("-U", "watcher", "-h", "10.77.0.1,10.77.0.2,10.77.0.3");
+            CheckResult one =
+                    servers.check("-U", "watcher", "-h", "10.77.0.1," + stalled.address());
 
             // Then
             assertThat(stalled.sql("select count(*) from orders")).isEqualTo("0");
-            assertThat(List.of(both.said(), swapped.said()))
+            assertThat(List.of(both.outputAsLine(), swapped.outputAsLine()))
                     .allSatisfy(
                             said ->
                                     assertThat(said)
@@ -200,18 +207,19 @@ class CheckIT {
                                                     "seems to be managed by pg_auto_failover",
                                                     "No confirmed commit would be lost, if %s is promoted."
                                                             .formatted(synchronous.address())));
-            assertThat(one.said()).contains("Whether confirmed commits could be lost is unknown.");
+            assertThat(one.outputAsLine())
+                    .contains("Whether confirmed commits could be lost is unknown.");
         }
     }
 
     @Test
     void shouldCheckOnlyTheSpecifiedCluster() {
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given
-            Stranger named = servers.primary();
-            Stranger standby = servers.standby(named, "port = 5433");
+            UnmanagedServer named = servers.primary();
+            UnmanagedServer standby = servers.standby(named, "port = 5433");
             String beside = standby.file("beside").toString();
-            Stranger other = servers.primary();
+            UnmanagedServer other = servers.primary();
             servers.standby(other);
             standby.run(
                     "pg_basebackup",
@@ -221,7 +229,7 @@ class CheckIT {
                     "-D",
                     beside,
                     "-d",
-                    Strangers.conninfo(other, "beside"));
+                    UnmanagedServers.conninfo(other, "beside"));
             standby.run("pg_ctl", "start", "-D", beside, "-l", standby.log().toString());
 
             // When
@@ -237,19 +245,21 @@ class CheckIT {
 
     @Test
     void shouldReportInOneLineWhyTheCheckCannotRun() throws IOException {
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given
-            Stranger db1 = servers.primary("full_page_writes = off", "wal_log_hints = on");
+            UnmanagedServer db1 = servers.primary("full_page_writes = off", "wal_log_hints = on");
             Path passFile =
                     Files.writeString(
                             db1.file("pgpass"),
-                            "10.77.0.1:5432:postgres:watcher:" + Strangers.PASSWORD + "\r\n");
+                            "10.77.0.1:5432:postgres:watcher:"
+                                    + UnmanagedServers.PASSWORD
+                                    + "\r\n");
 
             // When
-            Checked unprivileged = servers.check("host=10.77.0.1 user=app");
-            Checked wrong = servers.check("host=10.77.0.1 user=watcher password=other");
-            Checked without = servers.checkWithoutPassword("host=10.77.0.1 user=watcher");
-            Checked alone =
+            CheckResult unprivileged = servers.check("host=10.77.0.1 user=app");
+            CheckResult wrong = servers.check("host=10.77.0.1 user=watcher password=other");
+            CheckResult without = servers.checkWithoutPassword("host=10.77.0.1 user=watcher");
+            CheckResult alone =
                     servers.checkWithoutPassword(
                             "host=10.77.0.1", "user=watcher", "passfile=" + passFile);
 
@@ -259,9 +269,9 @@ class CheckIT {
                     .hasLineCount(1)
                     .contains("password authentication failed", "PGPASSWORD");
             assertThat(without.err()).hasLineCount(1).contains("requires a password", "PGPASSWORD");
-            assertThat(alone.said())
+            assertThat(alone.outputAsLine())
                     .startsWith("If 10.77.0.1 died now, no known standby could take over");
-            assertThat(alone.said())
+            assertThat(alone.outputAsLine())
                     .contains("alter system set full_page_writes = 'on'")
                     .doesNotContain("data checksums");
             assertThat(List.of(unprivileged, wrong, without, alone))
@@ -272,14 +282,14 @@ class CheckIT {
     @Test
     void shouldReportWhatRepmgrWouldDo() throws IOException {
         assumeTrue(
-                Files.exists(Stranger.programs(17).resolve("repmgrd")),
+                Files.exists(UnmanagedServer.programs(17).resolve("repmgrd")),
                 "this machine has no repmgr");
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given
-            Stranger db1 = servers.primary("shared_preload_libraries = repmgr");
+            UnmanagedServer db1 = servers.primary("shared_preload_libraries = repmgr");
             db1.sql("create database repmgr");
-            Stranger db2 = servers.standby(db1);
-            Stranger db3 = servers.standby(db1);
+            UnmanagedServer db2 = servers.standby(db1);
+            UnmanagedServer db3 = servers.standby(db1);
             register(db1, "primary", 100);
             String registered =
                     "pg_last_wal_replay_lsn() >= '%s'"
@@ -291,12 +301,12 @@ class CheckIT {
             String superuser = "host=10.77.0.1 user=postgres";
 
             // When, Then
-            assertThat(servers.check("host=10.77.0.1 user=watcher").said())
+            assertThat(servers.check("host=10.77.0.1 user=watcher").outputAsLine())
                     .contains(
                             "repmgr is set up, but would promote no standby",
                             "repmgrd is not running there");
 
-            for (Stranger server : List.of(db1, db2, db3)) {
+            for (UnmanagedServer server : List.of(db1, db2, db3)) {
                 server.run(
                         "repmgrd",
                         "-f",
@@ -310,14 +320,14 @@ class CheckIT {
                                 server.sql("\\c repmgr", "select repmgr.repmgrd_is_running()")
                                         .equals("t"));
             }
-            assertThat(servers.check(superuser).said())
+            assertThat(servers.check(superuser).outputAsLine())
                     .startsWith(
                             "If db1 died now, db2 could take over. repmgr manages the cluster; whether it would fail over automatically is unknown");
-            assertThat(servers.check("host=10.77.0.1 user=watcher").said())
+            assertThat(servers.check("host=10.77.0.1 user=watcher").outputAsLine())
                     .contains("may not read schema repmgr");
 
             db1.sql("\\c repmgr", "update repmgr.nodes set location = 'east' where node_id = 1");
-            assertThat(servers.check(superuser).said())
+            assertThat(servers.check(superuser).outputAsLine())
                     .contains(
                             "but repmgr would not fail over.",
                             "only if a standby or witness is in the primary's location 'east'");
@@ -329,9 +339,11 @@ class CheckIT {
         }
     }
 
-    private static void register(Stranger server, String role, int priority) throws IOException {
+    private static void register(UnmanagedServer server, String role, int priority)
+            throws IOException {
         Path passFile =
-                Files.writeString(server.file(".pgpass"), "*:*:*:*:" + Strangers.PASSWORD + "\n");
+                Files.writeString(
+                        server.file(".pgpass"), "*:*:*:*:" + UnmanagedServers.PASSWORD + "\n");
         Commands.run("chown", "postgres", passFile.toString());
         Commands.run("chmod", "600", passFile.toString());
         Files.writeString(
@@ -360,7 +372,7 @@ class CheckIT {
                 role.equals("standby") ? "--wait-sync=60" : "--terse");
     }
 
-    private static String configuration(Stranger server) {
+    private static String configuration(UnmanagedServer server) {
         return server.file("repmgr.conf").toString();
     }
 }

@@ -53,12 +53,12 @@ class PatroniCheckIT {
 
     @Test
     void shouldPredictThatCommitsHangAndAdviseWhatIsStillMissing() throws IOException {
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given: an existing database, because Patroni exits if a new one starts slowly
-            Stranger db1 = servers.primary();
+            UnmanagedServer db1 = servers.primary();
             db1.run("pg_ctl", "stop", "-D", db1.data());
-            Stranger db2 = servers.host();
-            Stranger store = servers.host();
+            UnmanagedServer db2 = servers.host();
+            UnmanagedServer store = servers.host();
             Path tls = OpensslFiles.create(store.file("tls"), "IP:10.77.0.1,IP:10.77.0.2");
             daemon(
                     store,
@@ -72,24 +72,27 @@ class PatroniCheckIT {
             String cert = "--patroni-cert=" + tls.resolve("both.pem");
 
             // When, Then
-            assertThat(check(servers).said())
+            assertThat(check(servers).outputAsLine())
                     .contains(
                             "would restore writes is unknown",
                             "https://10.77.0.1:8008 has a certificate from an unknown CA",
                             "--patroni-cacert FILE")
                     .doesNotContain("--patroni URL");
-            assertThat(check(servers, "--patroni=https://10.77.0.1:8008").said())
+            assertThat(check(servers, "--patroni=https://10.77.0.1:8008").outputAsLine())
                     .contains("--patroni-cacert FILE")
                     .doesNotContain("--patroni URL");
-            assertThat(check(servers, "--patroni-cacert=" + tls.resolve("other.crt")).said())
+            assertThat(
+                            check(servers, "--patroni-cacert=" + tls.resolve("other.crt"))
+                                    .outputAsLine())
                     .contains("that no CA in", "other.crt has signed")
                     .doesNotContain("--patroni-cacert");
-            assertThat(check(servers, ca).said()).contains("pass --patroni-cert and --patroni-key");
-            assertThat(check(servers, ca, cert, "--patroni=10.77.0.1:1").said())
+            assertThat(check(servers, ca).outputAsLine())
+                    .contains("pass --patroni-cert and --patroni-key");
+            assertThat(check(servers, ca, cert, "--patroni=10.77.0.1:1").outputAsLine())
                     .contains("compare the URL with restapi.connect_address");
 
-            Checked checked = check(servers, ca, cert);
-            assertThat(checked.said())
+            CheckResult checked = check(servers, ca, cert);
+            assertThat(checked.outputAsLine())
                     .startsWith("If db1 died now, a failover would not restore writes: db2 could")
                     .contains("Patroni would promote a standby automatically");
             assertThat(checked.status()).isOne();
@@ -102,13 +105,14 @@ class PatroniCheckIT {
         }
     }
 
-    private static Checked check(Strangers servers, String... options) {
+    private static CheckResult check(UnmanagedServers servers, String... options) {
         List<String> words = new ArrayList<>(List.of("-h", "10.77.0.1", "-U", "postgres"));
         words.addAll(List.of(options));
         return servers.check(words.toArray(String[]::new));
     }
 
-    private static void startPatroni(Stranger host, Stranger store, Path tls) throws IOException {
+    private static void startPatroni(UnmanagedServer host, UnmanagedServer store, Path tls)
+            throws IOException {
         Files.writeString(
                 host.file("patroni.yml"),
                 CONFIGURATION.formatted(
@@ -117,17 +121,17 @@ class PatroniCheckIT {
                         store.address(),
                         tls,
                         host.data(),
-                        Stranger.programs(17),
-                        Strangers.PASSWORD));
+                        UnmanagedServer.programs(17),
+                        UnmanagedServers.PASSWORD));
         Commands.run("chown", "postgres", host.file("patroni.yml").toString());
         daemon(host, "patroni patroni.yml");
     }
 
-    private static void daemon(Stranger host, String command) {
+    private static void daemon(UnmanagedServer host, String command) {
         host.run("/bin/sh", "-c", "%s </dev/null >>%s 2>&1 &".formatted(command, host.log()));
     }
 
-    private static void awaitMembers(Stranger host, String role) {
+    private static void awaitMembers(UnmanagedServer host, String role) {
         Await.until(
                 "Patroni to list a " + role,
                 SOON,

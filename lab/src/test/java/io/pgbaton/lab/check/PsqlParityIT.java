@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.connect.node.ConnectionStringLogin;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
-import io.pgbaton.connect.node.TypedLogin;
 import io.pgbaton.connect.postgres.LibpqDialer;
 import io.pgbaton.lab.host.Commands;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PsqlParityIT {
 
-    private static final String PSQL = Stranger.programs(17).resolve("psql").toString();
+    private static final String PSQL = UnmanagedServer.programs(17).resolve("psql").toString();
 
     private static final String WHO =
             """
@@ -69,12 +69,12 @@ class PsqlParityIT {
             sslrootcert=DIR/other.crt
             """;
 
-    private @Nullable Strangers servers;
-    private @Nullable Stranger primary;
+    private @Nullable UnmanagedServers servers;
+    private @Nullable UnmanagedServer primary;
 
     @BeforeAll
     void startServers() throws IOException {
-        servers = Strangers.of(17);
+        servers = UnmanagedServers.of(17);
         primary = servers.primary();
         servers.standby(primary);
         Path files = OpensslFiles.create(primary.file("tls"), "DNS:db_1.test,DNS:*.pool.test");
@@ -86,7 +86,7 @@ class PsqlParityIT {
                 create role clear login password %1$s; create role tenant login password %1$s in role pg_monitor;
                 set password_encryption = md5; create role hashed login password %1$s
                 """
-                        .formatted(Sql.literal(Strangers.PASSWORD)),
+                        .formatted(Sql.literal(UnmanagedServers.PASSWORD)),
                 "create database tenant");
         primary.append(
                 "postgresql.conf",
@@ -99,7 +99,8 @@ class PsqlParityIT {
         Files.writeString(
                 client().resolve("pg_service.conf"), "[system]\nuser=app\n[shop]\nuser=no");
         Files.writeString(client().resolve("services"), "[shop]\nuser=encrypted\n");
-        Files.writeString(client().resolve("pgpass"), "db_1.test:5432:*:app:" + Strangers.PASSWORD);
+        Files.writeString(
+                client().resolve("pgpass"), "db_1.test:5432:*:app:" + UnmanagedServers.PASSWORD);
         Commands.run("chmod", "600", client().resolve("pgpass").toString());
     }
 
@@ -196,7 +197,8 @@ class PsqlParityIT {
         String conninfo = expanded(parameters);
 
         // When
-        Checked psql = Checked.of(List.of(PSQL, "-XAtw", "-c", WHO, conninfo), environment, "");
+        CheckResult psql =
+                CheckResult.of(List.of(PSQL, "-XAtw", "-c", WHO, conninfo), environment, "");
         String own = connect(conninfo, environment);
 
         // Then
@@ -215,13 +217,14 @@ class PsqlParityIT {
         List<String> sandbox = withSocketIn("/run/postgresql");
 
         // When
-        Checked psql =
-                Checked.of(command(sandbox, List.of(PSQL, "-XAtw", "-c", WHO)), Map.of(), "");
-        Checked checked = Checked.of(check(sandbox), Map.of("PGPASSWORD", Strangers.PASSWORD), "");
+        CheckResult psql =
+                CheckResult.of(command(sandbox, List.of(PSQL, "-XAtw", "-c", WHO)), Map.of(), "");
+        CheckResult checked =
+                CheckResult.of(check(sandbox), Map.of("PGPASSWORD", UnmanagedServers.PASSWORD), "");
 
         // Then
         assertThat(psql.out().strip()).as(psql.err()).isEqualTo("postgres postgres socket");
-        assertThat(checked.said())
+        assertThat(checked.outputAsLine())
                 .as(checked.err())
                 .startsWith("If 10.77.0.1 died now")
                 .contains("/var/run/postgresql/.s.PGSQL.5432", "db2: ssl is 'off'")
@@ -231,10 +234,10 @@ class PsqlParityIT {
     @Test
     void shouldFindTheSocketOfASourceBuildAndReportWhatTheStandbyNeeds() {
         // When
-        Checked checked = Checked.of(check(withSocketIn("/tmp")), Map.of(), "");
+        CheckResult checked = CheckResult.of(check(withSocketIn("/tmp")), Map.of(), "");
 
         // Then
-        assertThat(checked.said())
+        assertThat(checked.outputAsLine())
                 .as(checked.err())
                 .contains("/tmp/.s.PGSQL.5432", "requires a password", "-W, PGPASSWORD");
         assertThat(checked.status()).isEqualTo(3);
@@ -248,19 +251,21 @@ class PsqlParityIT {
         // Given
         List<String> noTerminal = List.of("setsid", "--wait");
         String[] options = {"-h", "10.77.0.1", "-p", "5432", "-U", "tenant", "-W"};
-        String typed = Strangers.PASSWORD + "\n";
+        String typed = UnmanagedServers.PASSWORD + "\n";
 
         // When
-        Checked psql =
-                Checked.of(
+        CheckResult psql =
+                CheckResult.of(
                         command(noTerminal, List.of(PSQL, "-XAt", "-c", WHO), options),
                         Map.of(),
                         typed);
-        Checked checked = Checked.of(check(noTerminal, options), Map.of(), typed);
+        CheckResult checked = CheckResult.of(check(noTerminal, options), Map.of(), typed);
 
         // Then
         assertThat(psql.out().strip()).as(psql.err()).isEqualTo("tenant tenant TLSv1.3");
-        assertThat(checked.said()).as(checked.err()).startsWith("If 10.77.0.1 died now, db2 could");
+        assertThat(checked.outputAsLine())
+                .as(checked.err())
+                .startsWith("If 10.77.0.1 died now, db2 could");
     }
 
     /**
@@ -303,9 +308,9 @@ class PsqlParityIT {
      * each case.
      */
     private static String connect(String conninfo, Map<String, String> environment) {
-        TypedLogin login;
+        ConnectionStringLogin login;
         try {
-            login = new TypedLogin(ConnectionString.parse(conninfo, environment), null);
+            login = new ConnectionStringLogin(ConnectionString.parse(conninfo, environment), null);
         } catch (IllegalArgumentException e) {
             return "!" + e.getMessage();
         }
@@ -313,7 +318,8 @@ class PsqlParityIT {
         Duration patience = Duration.ofSeconds(60);
         for (NodeAddress server : login.string().servers()) {
             try (Session session =
-                    new LibpqDialer().connect(server, login.at(server, "parity"), patience)) {
+                    new LibpqDialer()
+                            .connect(server, login.forServer(server, "parity"), patience)) {
                 return String.valueOf(session.query(WHO, patience).single());
             } catch (NodeException e) {
                 refusal = "!" + e.getMessage();
@@ -337,7 +343,7 @@ class PsqlParityIT {
                                 "PGDATABASE",
                                 "postgres",
                                 "PGPASSWORD",
-                                Strangers.PASSWORD));
+                                UnmanagedServers.PASSWORD));
         if (variables != null) {
             for (String variable : expanded(variables).split(" ", -1)) {
                 String[] parts = variable.split("=", 2);
@@ -357,7 +363,7 @@ class PsqlParityIT {
         return primary().file("client");
     }
 
-    private Stranger primary() {
+    private UnmanagedServer primary() {
         return Objects.requireNonNull(primary);
     }
 }

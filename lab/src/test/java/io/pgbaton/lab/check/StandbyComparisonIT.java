@@ -15,9 +15,9 @@ class StandbyComparisonIT {
 
     @Test
     void shouldNameWhatAStandbyLacksUntilThatIsDeclared() {
-        try (Strangers servers = Strangers.of(17)) {
+        try (UnmanagedServers servers = UnmanagedServers.of(17)) {
             // Given
-            Stranger db1 = servers.primary("archive_mode = on", "archive_command = 'true'");
+            UnmanagedServer db1 = servers.primary("archive_mode = on", "archive_command = 'true'");
             db1.sql("create database shop", "create role web", "grant web to app");
             servers.standby(db1, "archive_mode = off", "statement_timeout = '1min'");
             String libraries = db1.file("libraries").toString();
@@ -33,8 +33,8 @@ class StandbyComparisonIT {
             db1.append("pg_hba.conf", "host /^sh +web 192.0.2.0/24 scram-sha-256");
 
             // When
-            Checked checked = servers.check(SUPERUSER);
-            Checked declared =
+            CheckResult checked = servers.check(SUPERUSER);
+            CheckResult declared =
                     servers.check(
                             SUPERUSER,
                             "--allow-difference=pg_hba.conf:app,library:counter",
@@ -43,14 +43,14 @@ class StandbyComparisonIT {
 
             // Then
             assertThat(checked.status()).isEqualTo(1);
-            assertThat(checked.said())
+            assertThat(checked.outputAsLine())
                     .contains(
                             "critical db2: its pg_hba.conf would refuse role app in database shop",
                             "critical db2: lacks the library counter, which database shop uses",
                             "warning db2: archive_mode is 'off', but 'on' on the primary",
                             "warning db2: statement_timeout is '60000ms'",
                             "--allow-difference library:counter");
-            assertThat(declared.said())
+            assertThat(declared.outputAsLine())
                     .contains("db2 could take over")
                     .doesNotContain("--allow-difference");
         }

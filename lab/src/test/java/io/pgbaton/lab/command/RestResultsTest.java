@@ -9,7 +9,7 @@ import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.Figures;
 import io.pgbaton.lab.load.LoadReport;
 import io.pgbaton.lab.rest.Cost;
-import io.pgbaton.lab.rest.Rest;
+import io.pgbaton.lab.rest.IdleUsage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ class RestResultsTest {
     @Test
     void shouldNotReportSuccessIfAPrimaryChangedDuringTheRun() {
         // Given
-        Rest disturbed = new Rest(1, List.of(), List.of("orders"));
+        IdleUsage disturbed = new IdleUsage(1, List.of(), List.of("orders"));
 
         // When / Then
         assertThat(ONE.good()).isTrue();
@@ -74,7 +74,7 @@ class RestResultsTest {
 
     private static RestResult result(int clusters, Cost cost) {
         return new RestResult(
-                new Rest(clusters, List.of(cost), List.of()),
+                new IdleUsage(clusters, List.of(cost), List.of()),
                 new DrillOutcome(
                         "pg1",
                         List.of("pg2"),

@@ -105,7 +105,7 @@ class FailoverIT {
                                     etcd.get(Key.recovery(LabClusterFile.CLUSTER))
                                             .filter(j -> j.phase() == RecoveryPhase.READOPTING)
                                             .isPresent());
-            alarm.turnOutFalse();
+            alarm.reconnectPrimary();
             long reachable = System.nanoTime();
 
             // Then

@@ -45,7 +45,7 @@ final class FalseAlarm {
     }
 
     /** Reconnects the primary. The coordinators still cannot reach the one standby. */
-    void turnOutFalse() {
+    void reconnectPrimary() {
         BLIND.forEach(monitor -> lab.healBetween(monitor, primary));
         standbys.forEach(standby -> lab.healBetween(standby, primary));
     }

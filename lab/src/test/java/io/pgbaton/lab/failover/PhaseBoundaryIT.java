@@ -119,7 +119,8 @@ class PhaseBoundaryIT {
     @ParameterizedTest(name = "{1} at {0}")
     @MethodSource("furtherBoundaries")
     @Tag("long-recovery")
-    void shouldEndWithOneSealedPrimaryAndLoseNothingAtTheOtherBoundaries(RecoveryPhase phase, ProcessFault fault) {
+    void shouldEndWithOneSealedPrimaryAndLoseNothingAtTheOtherBoundaries(
+            RecoveryPhase phase, ProcessFault fault) {
         failOver(phase, fault);
     }
 
@@ -139,7 +140,7 @@ class PhaseBoundaryIT {
         assertThat(outcome.total()).as("the news of it, too").isPresent();
         assertThatTheJournalIsDone(phase);
         thaw.assertHarmless();
-        mend(fault, () -> lab.reclone(outcome.oldPrimary(), outcome.writable().getFirst()));
+        repairLab(fault, () -> lab.reclone(outcome.oldPrimary(), outcome.writable().getFirst()));
     }
 
     @Test
@@ -165,7 +166,7 @@ class PhaseBoundaryIT {
             // When
             alarm.raise();
             await().atMost(SOON).until(() -> trigger.victim().isPresent());
-            alarm.turnOutFalse();
+            alarm.reconnectPrimary();
             await().atMost(SOON).until(() -> topology().epoch().compareTo(before.epoch()) > 0);
             thaw.mended();
 
@@ -180,7 +181,7 @@ class PhaseBoundaryIT {
                                             .isEqualTo(EpochRecord.Outcome.READOPTED));
             thaw.assertHarmless();
         }
-        mend(fault, alarm::end);
+        repairLab(fault, alarm::end);
     }
 
     /**
@@ -217,7 +218,7 @@ class PhaseBoundaryIT {
      * previous test and starts this one in the background; two coordinators are enough for the next
      * test. A coordinator that was only frozen needs no restart.
      */
-    private void mend(ProcessFault fault, Runnable rest) {
+    private void repairLab(ProcessFault fault, Runnable rest) {
         rest.run();
         if (fault == ProcessFault.KILLED) {
             starting.join();

@@ -80,7 +80,7 @@ class QuorumLossIT {
             assertThatStatusTellsIt(primary.name());
             ADOPTED.awaitWrites(load);
             assertThat(new ClusterInspector(lab.nodes()).writable()).containsExactly(primary);
-            assertThat(names(primary)).isEqualTo(before.rule().names().value());
+            assertThat(names(primary)).isEqualTo(before.rule().standbyNames().value());
             assertThat(Promises.of(lab)).isEqualTo(promises);
 
             // When

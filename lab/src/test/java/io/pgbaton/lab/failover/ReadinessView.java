@@ -1,6 +1,6 @@
 package io.pgbaton.lab.failover;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
@@ -64,7 +64,7 @@ record ReadinessView(SharedLab cluster) {
     String alert() {
         return cluster.etcd()
                 .get(Key.alert(LabClusterFile.CLUSTER, "not-ready", LabClusterFile.CLUSTER))
-                .map(StandingAlert::text)
+                .map(FiringAlert::text)
                 .orElse("");
     }
 

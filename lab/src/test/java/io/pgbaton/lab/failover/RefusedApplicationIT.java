@@ -2,7 +2,7 @@ package io.pgbaton.lab.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -86,7 +86,7 @@ class RefusedApplicationIT {
     private static String poolShut() {
         return CLUSTER.etcd()
                 .get(Key.alert(LabClusterFile.CLUSTER, "pool-shut", "rw"))
-                .map(StandingAlert::text)
+                .map(FiringAlert::text)
                 .orElse("");
     }
 

@@ -222,7 +222,7 @@ class TlsIT {
         new PgDialer(VERTX)
                 .connect(
                         new NodeAddress(node.name(), node.address(), 5432),
-                        Login.look(role, "postgres"),
+                        Login.readOnly(role, "postgres"),
                         Duration.ofSeconds(10))
                 .close();
     }

@@ -141,7 +141,8 @@ class MonitoringIT {
 
     /** Records in etcd that the latest backup failed and the previous one succeeded. */
     private static void aBackupWasTaken(Lab lab) {
-        BackupRun run = BackupRun.ask("r", "a test", Instant.now()).begun(Instant.now());
+        BackupRun run =
+                BackupRun.request("r", "a test", Instant.now()).withNextAttempt(Instant.now());
         Key<BackupRun> newest = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
         try (Store store = EtcdStore.connect(List.of(lab.etcdEndpoints().split(",")))) {
             List<Change<?>> taken =

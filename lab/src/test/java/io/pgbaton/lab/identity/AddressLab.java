@@ -3,8 +3,8 @@ package io.pgbaton.lab.identity;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.NodeIdentity;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.lab.AdoptedLab;
@@ -73,7 +73,7 @@ record AddressLab(AdoptedLab cluster) {
         Await.until("the end of " + alert, SOON, () -> alert(alert, node).isEmpty());
     }
 
-    private Optional<StandingAlert> alert(String alert, String node) {
+    private Optional<FiringAlert> alert(String alert, String node) {
         return cluster.etcd().get(Key.alert(LabClusterFile.CLUSTER, alert, node));
     }
 

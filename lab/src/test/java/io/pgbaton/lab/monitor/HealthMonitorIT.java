@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
@@ -198,8 +198,8 @@ class HealthMonitorIT {
 
     private static void declare() throws IOException {
         String yaml = Files.readString(LabClusterFile.write(lab, "0s"));
-        DurabilityRule rule =
-                new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(Set.of("pg2", "pg3")), 1);
+        QuorumRule rule =
+                new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(Set.of("pg2", "pg3")), 1);
         Instant now = Instant.now();
         try (Store store = EtcdStore.connect(List.of(lab.etcdEndpoints().split(",")))) {
             List<Change<?>> both =

@@ -8,7 +8,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.ClusterInspector;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
-import io.pgbaton.lab.check.Checked;
+import io.pgbaton.lab.check.CheckResult;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -102,7 +102,7 @@ class PatroniIT {
             new EtcdJsonClient(lab)
                     .put(
                             Key.switchover(LabClusterFile.CLUSTER),
-                            SwitchoverRequest.ask(
+                            SwitchoverRequest.request(
                                     "checked", "a test", null, null, true, Instant.now()));
             SwitchoverOrder.awaitEnd(lab);
             after = PatroniKeyspace.of(lab);
@@ -123,9 +123,9 @@ class PatroniIT {
         String password = lab.nodes().getFirst().secrets().password(Role.MONITOR);
 
         // When
-        Checked asked = Checked.by(lab.command(), password, hosts);
-        Checked unasked =
-                Checked.by(
+        CheckResult asked = CheckResult.by(lab.command(), password, hosts);
+        CheckResult unasked =
+                CheckResult.by(
                         lab.command(),
                         password,
                         hosts,
@@ -133,11 +133,11 @@ class PatroniIT {
                         lab.nodes().getFirst().address() + ":1");
 
         // Then
-        assertThat(asked.said())
+        assertThat(asked.outputAsLine())
                 .containsPattern(
                         "^If pg\\d died now, pg\\d could take over. Patroni would promote a standby automatically after about 20 s, .* survives the failure. No confirmed commit would be lost\\.")
                 .contains("Patroni promotes synchronous standbys only");
-        assertThat(unasked.said()).contains("would fail over automatically is unknown");
+        assertThat(unasked.outputAsLine()).contains("would fail over automatically is unknown");
     }
 
     @Test
@@ -211,7 +211,7 @@ class PatroniIT {
         }
     }
 
-    private static DrillOutcome drill(FailoverDrill.Blow blow) {
+    private static DrillOutcome drill(FailoverDrill.Trigger blow) {
         try (FailoverDrill drill = new FailoverDrill(lab, CLIENTS, 100, blow)) {
             return drill.run(FailoverDrill.Listener.NOBODY);
         }

@@ -170,7 +170,7 @@ class PgpoolChainIT {
                 });
     }
 
-    private static DrillOutcome drill(FailoverDrill.Blow blow) {
+    private static DrillOutcome drill(FailoverDrill.Trigger blow) {
         try (FailoverDrill drill = new FailoverDrill(ADOPTED.lab(), CLIENTS, 100, blow)) {
             return drill.run(FailoverDrill.Listener.NOBODY);
         }

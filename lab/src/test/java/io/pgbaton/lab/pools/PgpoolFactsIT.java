@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.pcp.Backend;
-import io.pgbaton.connect.pcp.Departure;
+import io.pgbaton.connect.pcp.DetachInfo;
 import io.pgbaton.connect.pcp.Pcp;
 import io.pgbaton.connect.pcp.PcpFailure;
 import io.pgbaton.lab.Lab;
@@ -82,7 +82,7 @@ class PgpoolFactsIT {
 
         // Then
         Await.until("pg2 to be out", SOON, () -> departures().containsKey(PG2));
-        assertThat(departures().get(PG2)).matches(gone -> gone.byPerson(true));
+        assertThat(departures().get(PG2)).matches(gone -> gone.isManual(true));
         lab.pgpool().order("pcp_attach_node", lab.node("pg2"));
         Await.until("pg2 to be back", SOON, () -> departures().isEmpty());
     }
@@ -105,12 +105,12 @@ class PgpoolFactsIT {
                 SOON,
                 () -> ask(Pcp::primary).equals(Optional.of(OptionalInt.of(PG2))));
         Await.until("pg1 to be out", SOON, () -> departures().containsKey(PG1));
-        assertThat(departures().get(PG1)).matches(gone -> !gone.byPerson(true));
+        assertThat(departures().get(PG1)).matches(gone -> !gone.isManual(true));
         assertThat(lead()).isEqualTo(PcpFailure.Kind.REFUSED);
     }
 
-    private static Map<Integer, Departure> departures() {
-        return ask(pcp -> pcp.departures(List.of(PG1, PG2), false)).orElse(Map.of());
+    private static Map<Integer, DetachInfo> departures() {
+        return ask(pcp -> pcp.detachments(List.of(PG1, PG2), false)).orElse(Map.of());
     }
 
     /**
@@ -124,7 +124,7 @@ class PgpoolFactsIT {
                         PcpFailure.class,
                         () -> {
                             try (Pcp pcp = open()) {
-                                pcp.lead(PG2);
+                                pcp.setPrimary(PG2);
                             }
                         });
         return failure == null ? null : failure.kind();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
@@ -231,7 +231,7 @@ class PoolConfiguratorIT {
             put(
                     Key.recovery(CLUSTER),
                     Journal.begin(next, 1, Journal.Kind.SWITCHOVER, "pg1", "a test", Instant.now())
-                            .in(RecoveryPhase.REVOKING));
+                            .withPhase(RecoveryPhase.REVOKING));
 
             // Then
             soon(
@@ -269,7 +269,7 @@ class PoolConfiguratorIT {
             put(
                     Key.recovery(CLUSTER),
                     Journal.begin(next, 1, Journal.Kind.SWITCHOVER, "pg1", "a test", Instant.now())
-                            .in(RecoveryPhase.REVOKING));
+                            .withPhase(RecoveryPhase.REVOKING));
 
             // Then
             soon(() -> assertThat(quiet(next)).isTrue());
@@ -375,8 +375,8 @@ class PoolConfiguratorIT {
 
     private static Topology topology(long number, String primary) {
         String voter = primary.equals("pg1") ? "pg2" : "pg1";
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(number), primary, new TreeSet<>(List.of(voter)), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(number), primary, new TreeSet<>(List.of(voter)), 1);
         return new Topology(new Epoch(number), primary, rule, null, 1, Instant.now(), "a test");
     }
 

@@ -50,7 +50,7 @@ class AcknowledgementIT {
     void T1_shouldWaitForAStandbyWhenNamesWerePreset() {
         // Given
         FactsNode candidate = facts.standby("pg2");
-        candidate.setAndLoad(FactsLab.NAMES, StandbyNames.NONE.value());
+        candidate.setAndLoad(FactsLab.NAMES, StandbyNames.UNSATISFIABLE.value());
         candidate.checkpoint();
         try (StoppedProcess checkpointer = candidate.stop("checkpointer")) {
             candidate.setAndLoad(FactsLab.NAMES, ABSENT);
@@ -72,7 +72,7 @@ class AcknowledgementIT {
     void T6_shouldWaitForAStandbyWhenNamesAreChangedWhileTheCheckpointerIsStopped() {
         // Given
         FactsNode primary = facts.primary();
-        primary.setAndLoad(FactsLab.NAMES, StandbyNames.NONE.value());
+        primary.setAndLoad(FactsLab.NAMES, StandbyNames.UNSATISFIABLE.value());
         primary.checkpoint();
         try (StoppedProcess checkpointer = primary.stop("checkpointer")) {
             primary.setAndLoad(FactsLab.NAMES, ABSENT);

@@ -129,7 +129,7 @@ record FactsNode(Lab lab, String name) {
     }
 
     /** Clears primary_conninfo, reloads, and waits until a new connection sees the empty value. */
-    void takeUpstreamAway() {
+    void clearPrimaryConninfo() {
         setAndLoad("primary_conninfo", "");
     }
 

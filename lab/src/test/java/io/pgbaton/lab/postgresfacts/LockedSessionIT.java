@@ -9,8 +9,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.PromiseForbids;
 import io.pgbaton.connect.node.Sql;
 import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.lab.fault.StoppedProcess;
@@ -103,7 +103,8 @@ class LockedSessionIT {
         }
 
         // Then
-        assertThatExceptionOfType(PromiseForbids.class).isThrownBy(() -> open(OLDER).close());
+        assertThatExceptionOfType(HigherPromiseException.class)
+                .isThrownBy(() -> open(OLDER).close());
         assertThat(facts.primary().promised()).isEqualTo(NEWER.toString());
     }
 
@@ -115,10 +116,11 @@ class LockedSessionIT {
             newer.raisePromise();
 
             // When
-            assertThatExceptionOfType(PromiseForbids.class).isThrownBy(() -> open(OLDER).close());
+            assertThatExceptionOfType(HigherPromiseException.class)
+                    .isThrownBy(() -> open(OLDER).close());
 
             // Then
-            assertThat(newer.promised()).isEqualTo(NEWER);
+            assertThat(newer.readPromise()).isEqualTo(NEWER);
         }
     }
 

@@ -68,8 +68,7 @@ class ReloadIT {
      * reload is done.
      */
     @Test
-    void T13_shouldAcceptAConnectionOnlyAfterAPendingReloadHasFinished()
-            throws SQLException {
+    void T13_shouldAcceptAConnectionOnlyAfterAPendingReloadHasFinished() throws SQLException {
         // Given
         FactsNode primary = facts.primary();
         primary.set(READ_ONLY, "on");
@@ -99,7 +98,7 @@ class ReloadIT {
                     .ping(
                             new NodeAddress(
                                     node.name(), facts.lab().node(node.name()).address(), 5432),
-                            Login.look(
+                            Login.readOnly(
                                     new ClusterSpec.Role(
                                             Role.CONTROL.user(),
                                             new Secrets(facts.lab().run()).file(Role.CONTROL)),

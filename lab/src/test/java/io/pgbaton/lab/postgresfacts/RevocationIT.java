@@ -55,7 +55,7 @@ class RevocationIT {
         FactsNode standby = facts.standby("pg2");
         dialFrozenPrimary(standby);
         try (StoppedProcess startup = standby.stop("startup")) {
-            standby.takeUpstreamAway();
+            standby.clearPrimaryConninfo();
             assertThat(standby.receiverStatus()).isNull();
             String seen =
                     standby.ask(
@@ -117,7 +117,7 @@ class RevocationIT {
     void T7_shouldPassEveryCheckButTheHandshakeWhileAPromotionIsPending() {
         // Given
         FactsNode standby = facts.standby("pg2");
-        standby.takeUpstreamAway();
+        standby.clearPrimaryConninfo();
         standby.awaitNoReceiver();
         await().atMost(FactsLab.SOON).until(() -> standby.isTrue(DRAINED));
         List<@Nullable String> looks = new ArrayList<>();
@@ -154,7 +154,7 @@ class RevocationIT {
         // Given
         FactsNode standby = facts.standby("pg2");
         try (StoppedProcess startup = standby.stop("startup")) {
-            standby.takeUpstreamAway();
+            standby.clearPrimaryConninfo();
 
             // When
             standby.pauseReplay();
@@ -193,7 +193,7 @@ class RevocationIT {
     void shouldStillHaveTheOldSettingAfterAReloadThatThePostmasterHasNotDone() throws SQLException {
         // Given
         FactsNode primary = facts.primary();
-        String names = StandbyNames.NONE.value();
+        String names = StandbyNames.UNSATISFIABLE.value();
         String current = "select current_setting('synchronous_standby_names')";
         primary.set(FactsLab.NAMES, names);
         try (Connection session = primary.connect(Role.CONTROL, "postgres")) {

@@ -117,8 +117,8 @@ class HeldStandbyIT {
         OrdersTable unacknowledged = new OrdersTable("past_fork_rows");
         unacknowledged.createOn(primary);
         delayAndDrop("past_fork");
-        before.rule().voters().forEach(voter -> lab.starve(voter, primary.name()));
-        unacknowledged.insertInVain(primary, 3);
+        before.rule().voters().forEach(voter -> lab.blockReplication(voter, primary.name()));
+        unacknowledged.insertUnacknowledged(primary, 3);
         Await.until("the writes to wait", SOON, () -> unacknowledged.waitingOn(primary) >= 3);
         awaitReceived();
 

@@ -40,7 +40,8 @@ class MidPromotionIT {
 
     @Test
     @Order(2)
-    void shouldPromoteACandidateKilledInMidPromotionOnceItIsBack() throws IOException, SQLException {
+    void shouldPromoteACandidateKilledInMidPromotionOnceItIsBack()
+            throws IOException, SQLException {
         // Given
         Topology before = CLUSTER.topology();
         PostgresServer primary = CLUSTER.lab().node(before.primary());

@@ -45,7 +45,7 @@ record OrdersTable(String name) {
      * Starts the given number of inserts, each on its own thread, whose commits are expected never
      * to be acknowledged.
      */
-    void insertInVain(PostgresServer primary, int rows) {
+    void insertUnacknowledged(PostgresServer primary, int rows) {
         for (int i = 0; i < rows; i++) {
             Thread.ofVirtual().start(() -> insert(primary));
         }

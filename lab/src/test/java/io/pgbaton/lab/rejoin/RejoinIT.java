@@ -95,8 +95,10 @@ class RejoinIT {
         Topology before = CLUSTER.topology();
         PostgresServer primary = CLUSTER.lab().node(before.primary());
         DIVERGED.createOn(primary);
-        before.rule().voters().forEach(standby -> CLUSTER.lab().starve(standby, primary.name()));
-        DIVERGED.insertInVain(primary, UNACKNOWLEDGED);
+        before.rule()
+                .voters()
+                .forEach(standby -> CLUSTER.lab().blockReplication(standby, primary.name()));
+        DIVERGED.insertUnacknowledged(primary, UNACKNOWLEDGED);
         Await.until(
                 "the writes to wait", SOON, () -> DIVERGED.waitingOn(primary) >= UNACKNOWLEDGED);
 
@@ -122,7 +124,7 @@ class RejoinIT {
                 .satisfies(
                         lost -> {
                             assertThat(lost.transactions()).isGreaterThanOrEqualTo(UNACKNOWLEDGED);
-                            assertThat(lost.size()).isPositive();
+                            assertThat(lost.discardedBytes()).isPositive();
                             assertThat(lost.timeline()).isEqualTo(before.timeline());
                         });
         assertThat(LabAdoption.cli(CLUSTER.lab(), "history", after.epoch().toString()))

@@ -2,7 +2,7 @@ package io.pgbaton.lab.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
@@ -106,7 +106,7 @@ class RuleIT {
         // When
         lab.kill(lost);
         awaitVoters(left);
-        DurabilityRule shrunk = topology().rule();
+        QuorumRule shrunk = topology().rule();
         String names = names();
         write();
         lab.start(lost);
@@ -114,9 +114,9 @@ class RuleIT {
 
         // Then
         assertThat(shrunk.n()).isEqualTo(2);
-        assertThat(names).isEqualTo(shrunk.names().value());
+        assertThat(names).isEqualTo(shrunk.standbyNames().value());
         assertThat(topology().rule().n()).isEqualTo(2);
-        assertThat(names()).isEqualTo(topology().rule().names().value());
+        assertThat(names()).isEqualTo(topology().rule().standbyNames().value());
         assertThat(archiver.isAlive()).as("who follows for other reasons").isTrue();
         write();
     }

@@ -11,7 +11,7 @@ enum Interruption {
     LINK_CUT;
 
     /** Injects the fault, and removes it once it has taken effect. */
-    void strikeAndMend(Lab lab, String oldPrimary) {
+    void injectAndRemove(Lab lab, String oldPrimary) {
         switch (this) {
             case OLD_PRIMARY_KILLED -> {
                 lab.kill(oldPrimary);

@@ -23,7 +23,7 @@ enum MovePoint {
      * Returns a value that changes when this stage is reached, or empty if the value is not
      * available.
      */
-    Optional<String> sign(SitesCluster cluster, Topology before) {
+    Optional<String> indicator(SitesCluster cluster, Topology before) {
         return switch (this) {
             case JOURNAL_AT_A -> journal(cluster, Site.A);
             case ROW_WRITTEN ->

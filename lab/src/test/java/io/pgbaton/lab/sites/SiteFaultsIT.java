@@ -191,7 +191,7 @@ class SiteFaultsIT {
         lab.sites().healLink();
 
         // When
-        new EtcdData(lab, "etcd1").lose();
+        new EtcdData(lab, "etcd1").wipe();
         lab.start(Site.A.coordinator());
         SITES.cluster().apply(Site.A, "--recover", LabClusterFile.CLUSTER);
         lab.sites().boot(Site.A);
@@ -244,7 +244,7 @@ class SiteFaultsIT {
         Lab lab = SITES.lab();
         SitesCluster cluster = SITES.cluster();
         Topology before = SITES.servingAtA();
-        Optional<String> untouched = point.sign(cluster, before);
+        Optional<String> untouched = point.indicator(cluster, before);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             CompletableFuture<String> move =
                     CompletableFuture.supplyAsync(
@@ -256,12 +256,12 @@ class SiteFaultsIT {
                     SitesLab.SOON,
                     Duration.ofMillis(10),
                     () -> {
-                        Optional<String> sign = point.sign(cluster, before);
+                        Optional<String> sign = point.indicator(cluster, before);
                         return sign.isPresent() && !sign.equals(untouched);
                     });
 
             // When
-            what.strikeAndMend(lab, before.primary());
+            what.injectAndRemove(lab, before.primary());
             SitesLab.await("the command to end, well or not", move::isDone);
             cluster.awaitWhole();
             clients.awaitWrites();

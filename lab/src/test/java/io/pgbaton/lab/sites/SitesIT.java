@@ -43,7 +43,7 @@ class SitesIT {
         // Given
         Lab lab = SITES.lab();
         Topology before = SITES.servingAtA();
-        before.voters().forEach(voter -> lab.starve(voter, before.primary()));
+        before.voters().forEach(voter -> lab.blockReplication(voter, before.primary()));
         new NodeData(lab.node(before.primary())).createLocally("ahead");
         for (String far : Site.B.nodes()) {
             SitesLab.await(

@@ -10,7 +10,7 @@ import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.tls.TlsFiles;
 import io.pgbaton.connect.etcd.EtcdStore;
@@ -125,12 +125,12 @@ class EtcdAccessIT {
         }
         EtcdUser wrong = new EtcdUser("pgbaton", password(folder, "wrong"));
         try (Store store = connect(new EtcdAccess(own(), wrong))) {
-            assertThatExceptionOfType(StoreRefuses.class)
+            assertThatExceptionOfType(StoreAccessDenied.class)
                     .isThrownBy(() -> store.get(Key.fleet()))
                     .withMessageContaining("authentication failed");
         }
         try (Store store = connect(new EtcdAccess(own(), user))) {
-            assertThatExceptionOfType(StoreRefuses.class)
+            assertThatExceptionOfType(StoreAccessDenied.class)
                     .isThrownBy(() -> store.list("/service/"))
                     .withMessageContaining("permission denied");
         }
@@ -171,7 +171,7 @@ class EtcdAccessIT {
         try (Store store = connect(new EtcdAccess(files, null))) {
             await().untilAsserted(
                             () ->
-                                    assertThatExceptionOfType(StoreRefuses.class)
+                                    assertThatExceptionOfType(StoreAccessDenied.class)
                                             .isThrownBy(() -> store.get(Key.fleet()))
                                             .withMessageStartingWith(words));
         }

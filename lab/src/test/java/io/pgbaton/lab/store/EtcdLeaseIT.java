@@ -9,9 +9,9 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.LeaderElection;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -44,7 +44,8 @@ class EtcdLeaseIT {
         AtomicBoolean lost = new AtomicBoolean();
         try (Lease lease = store.lease(ttl)) {
             lease.onLost(() -> lost.set(true));
-            store.commit(null, List.of(Change.create(suspicion, suspicion()).leased(lease.id())));
+            store.commit(
+                    null, List.of(Change.create(suspicion, suspicion()).withLease(lease.id())));
 
             // When
             ETCD.lab().kill(ETCD.leader(store));
@@ -123,10 +124,10 @@ class EtcdLeaseIT {
 
     private static final class RecordingListener implements LeaderElection.Listener {
 
-        private final List<Fence> fences = new CopyOnWriteArrayList<>();
+        private final List<LeaderGuard> fences = new CopyOnWriteArrayList<>();
 
         @Override
-        public void onElected(Fence fence, Lease lease) {
+        public void onElected(LeaderGuard fence, Lease lease) {
             fences.add(fence);
         }
 

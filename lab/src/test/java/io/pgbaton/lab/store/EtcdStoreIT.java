@@ -6,8 +6,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.connect.etcd.EtcdStore;
@@ -32,8 +32,8 @@ class EtcdStoreIT {
         // Given
         long token =
                 store.commit(null, List.of(Change.create(decider, member("one")))).orElseThrow();
-        Fence fence = new Fence(decider, token);
-        Fence stale = new Fence(decider, token - 1);
+        LeaderGuard fence = new LeaderGuard(decider, token);
+        LeaderGuard stale = new LeaderGuard(decider, token - 1);
 
         // When
         long written = store.commit(fence, List.of(Change.create(hold, hold("a")))).orElseThrow();

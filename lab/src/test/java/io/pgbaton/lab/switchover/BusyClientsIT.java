@@ -126,7 +126,7 @@ class BusyClientsIT {
         Await.until("the superuser's transaction", SOON, () -> sleeping(from) == 1);
         try (Connection late = pooled()) {
             ask(new SwitchoverRequest.Drain(4000, true));
-            Await.until("the request to wait", SOON, () -> request().tried());
+            Await.until("the request to wait", SOON, () -> request().wasStarted());
             begin(late);
 
             // When
@@ -149,7 +149,7 @@ class BusyClientsIT {
                 LoadClient load = ADOPTED.load()) {
             begin(blocker);
             ask(new SwitchoverRequest.Drain(600_000, true));
-            Await.until("the request to wait", SOON, () -> request().tried());
+            Await.until("the request to wait", SOON, () -> request().wasStarted());
 
             // When
             lab().kill(decider);
@@ -201,8 +201,8 @@ class BusyClientsIT {
         ADOPTED.etcd()
                 .put(
                         Key.switchover(LabClusterFile.CLUSTER),
-                        SwitchoverRequest.ask(id, "a test", null, null, false, Instant.now())
-                                .draining(drain));
+                        SwitchoverRequest.request(id, "a test", null, null, false, Instant.now())
+                                .withDrainOptions(drain));
     }
 
     private static SwitchoverRequest request() {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.domain.RecoveryPhase;
-import io.pgbaton.cluster.domain.UpgradedNode;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.HostState;
@@ -194,7 +194,7 @@ class MajorUpgradeIT {
                 () -> LabAdoption.cli(LAB.lab(), "status").contains("public.page.language"));
         pgbaton("major-upgrade", "cancel");
         assertThat(start).failsWithin(SOON);
-        Await.until("nothing to be left", SOON, () -> order().over());
+        Await.until("nothing to be left", SOON, () -> order().hasEnded());
         superuser("drop table page;");
         grant();
         assertThat(rehearse()).contains("PostgreSQL 18 accepts the schema of orders");
@@ -221,7 +221,7 @@ class MajorUpgradeIT {
         assertThat(order().answer())
                 .contains("replaced " + old + " as the primary", "start the upgrade again");
         LAB.lab().restart(old);
-        Await.until("nothing to be left", SOON, () -> order().over());
+        Await.until("nothing to be left", SOON, () -> order().hasEnded());
         assertThat(slots()).isZero();
         assertThat(on(LAB.topology().primary(), IN_TEMPLATE + "select nspname from pg_namespace;"))
                 .contains("public")
@@ -240,8 +240,8 @@ class MajorUpgradeIT {
                 CompletableFuture.runAsync(
                         () -> pgbaton("major-upgrade", "start", "--to", "18"),
                         Thread::startVirtualThread);
-        dieAt(UpgradedNode.Step.WORKING, MajorUpgradeIT::hostOfTheFirst);
-        dieAt(UpgradedNode.Step.COPIED, MajorUpgradeIT::decider);
+        restartHostAt(UpgradeProgress.Step.WORKING, MajorUpgradeIT::hostOfTheFirst);
+        restartHostAt(UpgradeProgress.Step.COPIED, MajorUpgradeIT::decider);
         assertThat(start).succeedsWithin(SOON);
         assertThat(onTheOtherSide("select 'known' from pg_statistic_ext_data;")).contains("known");
 
@@ -436,7 +436,7 @@ class MajorUpgradeIT {
             // When
             boolean there = true;
             for (Enum<?> boundary : FURTHER_BOUNDARIES) {
-                changePlaces(there, boundary);
+                switchSidesKillingDecider(there, boundary);
                 clients.awaitService();
                 there = !there;
             }
@@ -451,7 +451,7 @@ class MajorUpgradeIT {
     void shouldLoseNothingWhenTheDeciderAndThenTheNewPrimaryDie() throws SQLException {
         try (JudgedClients clients = JudgedClients.start(LAB.lab(), 1)) {
             // When
-            changePlaces(true, State.EXCHANGED);
+            switchSidesKillingDecider(true, State.EXCHANGED);
             clients.awaitService();
             String first = LAB.topology().primary();
             LAB.lab().kill(first.substring(0, first.indexOf('-')));
@@ -465,14 +465,14 @@ class MajorUpgradeIT {
     }
 
     /** Kills and restarts a host when the new side's first node reaches the given step. */
-    private static void dieAt(UpgradedNode.Step step, Supplier<String> host) {
+    private static void restartHostAt(UpgradeProgress.Step step, Supplier<String> host) {
         Await.until(
                 "a node that is " + step,
                 SOON,
                 () ->
                         LAB.etcd()
                                 .get(Key.majorUpgrade(LabClusterFile.CLUSTER))
-                                .filter(order -> !order.over())
+                                .filter(order -> !order.hasEnded())
                                 .filter(order -> first(order, step))
                                 .isPresent());
         String dead = host.get();
@@ -480,7 +480,7 @@ class MajorUpgradeIT {
         LAB.lab().start(dead);
     }
 
-    private static boolean first(MajorUpgrade order, UpgradedNode.Step step) {
+    private static boolean first(MajorUpgrade order, UpgradeProgress.Step step) {
         return LAB.etcd()
                 .get(Key.upgraded(LabClusterFile.CLUSTER, order.first()))
                 .filter(its -> its.order().equals(order.id()) && its.step() == step)
@@ -569,7 +569,7 @@ class MajorUpgradeIT {
                         "orders"));
     }
 
-    private static void changePlaces(boolean there, Enum<?> boundary) {
+    private static void switchSidesKillingDecider(boolean there, Enum<?> boundary) {
         trigger.arm(boundary, ProcessFault.KILLED);
         pgbaton("major-upgrade", there ? "switchover" : "switchback");
         assertThat(LAB.topology().primary().endsWith("-18")).as("%s", boundary).isEqualTo(there);

@@ -9,9 +9,9 @@ import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.server.Secrets.Role;
-import io.pgbaton.operations.upgrade.Obstacle;
 import io.pgbaton.operations.upgrade.UpgradeFinding;
 import io.pgbaton.operations.upgrade.UpgradeGrants;
+import io.pgbaton.operations.upgrade.UpgradePrecheck;
 import io.pgbaton.operations.upgrade.UpgradeSurvey;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -89,13 +89,14 @@ class ObstacleIT {
 
         // Then
         assertThat(survey.findings()).isEmpty();
-        assertThat(survey.free()).isTrue();
+        assertThat(survey.hasNoBlockers()).isTrue();
         assertThat(survey.major()).isEqualTo(17);
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldReportEachObstacleWithARemedyThatWorks(Obstacle obstacle) throws NodeException {
+    void shouldReportEachObstacleWithARemedyThatWorks(UpgradePrecheck obstacle)
+            throws NodeException {
         // Given
         Case given = given(obstacle);
         apply(obstacle, given.put());
@@ -118,7 +119,7 @@ class ObstacleIT {
         assertThat(survey().findings()).isEmpty();
     }
 
-    private static Case given(Obstacle obstacle) {
+    private static Case given(UpgradePrecheck obstacle) {
         return switch (obstacle) {
             case NOT_LOGICAL ->
                     new Case(
@@ -294,7 +295,7 @@ class ObstacleIT {
         };
     }
 
-    private static void apply(Obstacle obstacle, String statements) {
+    private static void apply(UpgradePrecheck obstacle, String statements) {
         switch (obstacle) {
             case NOT_LOGICAL, FEW_SLOTS, FEW_SENDERS, FEW_WORKERS -> restartWith(statements);
             default -> asSuperuser(statements + "\nselect pg_reload_conf();\n");

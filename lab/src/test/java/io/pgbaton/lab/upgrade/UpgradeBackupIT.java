@@ -8,7 +8,7 @@ import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
-import io.pgbaton.lab.drill.RestoredOrders;
+import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.RunFolder;
@@ -125,7 +125,7 @@ class UpgradeBackupIT {
     }
 
     private static String copy() {
-        return new RestoredOrders(LAB.lab()).folder().toString();
+        return new MarkerRows(LAB.lab()).folder().toString();
     }
 
     private static String cli(String... words) {

@@ -45,7 +45,7 @@ final class HungServer {
     }
 
     /** Resumes the suspended processes, except those that have been terminated meanwhile. */
-    void goOn() {
+    void resume() {
         walsenders.forEach(StoppedProcess::close);
         lab.signal(server.name(), "CONT");
     }

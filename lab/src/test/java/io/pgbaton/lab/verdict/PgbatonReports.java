@@ -47,7 +47,7 @@ final class PgbatonReports implements AutoCloseable {
     }
 
     /** Returns the events received so far. */
-    List<Event> heard() {
+    List<Event> events() {
         return heard;
     }
 

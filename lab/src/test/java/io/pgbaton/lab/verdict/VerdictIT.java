@@ -160,14 +160,14 @@ class VerdictIT {
 
         // Then
         awaitAnotherPrimaryThan(primary);
-        assertThat(reports.heard())
+        assertThat(reports.events())
                 .anyMatch(
                         event ->
                                 event instanceof RecoveryStarted started
                                         && started.reason().startsWith("stuck: "));
 
         // When
-        hung.goOn();
+        hung.resume();
 
         // Then
         awaitOneWritable();

@@ -51,7 +51,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      *
      * @param segment the requested segment, on any timeline
      */
-    public Optional<String> hole(String segment) {
+    public Optional<String> gapError(String segment) {
         long number = number(segment);
         return name(number).equals(segment) && !files.tailMap(number + 1).isEmpty()
                 ? Optional.of(missing(segment))
@@ -65,7 +65,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      * @param last the last segment that recovery requested; after a complete replay, this is the
      *     one after the end of the WAL
      */
-    Optional<String> brokenAt(String last) {
+    Optional<String> earlyStopError(String last) {
         return files.tailMap(number(last) + 1).isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -76,7 +76,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     }
 
     /** Returns whether a segment comes later in the WAL than another. */
-    boolean follows(String segment, String other) {
+    boolean isLater(String segment, String other) {
         return number(segment) > number(other);
     }
 
@@ -91,7 +91,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
     }
 
     /** Returns the files from a WAL position onward, by segment name. */
-    SortedMap<String, String> since(Lsn from) {
+    SortedMap<String, String> filesSince(Lsn from) {
         SortedMap<String, String> since = new TreeMap<>();
         files.tailMap(number(from)).forEach((number, file) -> since.put(name(number), file));
         return since;

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a primary's WAL archiver.
  *
- * @param hindrance the setting that prevents all archiving and how to correct it, or null if
+ * @param misconfiguration the setting that prevents all archiving and how to correct it, or null if
  *     archiving is configured
- * @param refused the WAL file of the latest archiving attempt if that attempt failed, otherwise
+ * @param failedFile the WAL file of the latest archiving attempt if that attempt failed, otherwise
  *     null
  * @param command the node's {@code archive_command}
  */
-public record ArchiverState(@Nullable String hindrance, @Nullable String refused, String command) {
+public record ArchiverState(
+        @Nullable String misconfiguration, @Nullable String failedFile, String command) {
 
     private static final String REFUSED =
             """
@@ -35,7 +36,7 @@ public record ArchiverState(@Nullable String hindrance, @Nullable String refused
      * @param spec a cluster with backups configured
      * @param restart the instruction for restarting the node, included in messages
      */
-    public static Optional<ArchiverState> ask(
+    public static Optional<ArchiverState> query(
             NodeDialer dialer, ClusterSpec spec, String node, String restart, Duration timeout) {
         try (Session session =
                 dialer.connect(
@@ -43,7 +44,8 @@ public record ArchiverState(@Nullable String hindrance, @Nullable String refused
             Rows archiver = session.query(REFUSED, timeout);
             return Optional.of(
                     new ArchiverState(
-                            ArchiveNeeds.hindrance(session, spec, node, restart, timeout),
+                            ArchivingRequirements.archivingBlocker(
+                                    session, spec, node, restart, timeout),
                             archiver.get(0, "refused"),
                             String.valueOf(archiver.get(0, "command"))));
         } catch (NodeException e) {
@@ -54,7 +56,7 @@ public record ArchiverState(@Nullable String hindrance, @Nullable String refused
     /**
      * Returns a copy of this state with a reason why the WAL that the node archives is unusable.
      */
-    public ArchiverState hinderedBy(String why) {
-        return new ArchiverState(why, refused, command);
+    public ArchiverState withBlocker(String why) {
+        return new ArchiverState(why, failedFile, command);
     }
 }

@@ -23,20 +23,20 @@ public final class BackupChains {
     }
 
     /** Returns whether all backups that the given one depends on exist. */
-    public boolean complete(TakenBackup backup) {
-        return !of(backup).isEmpty();
+    public boolean isComplete(TakenBackup backup) {
+        return !chainOf(backup).isEmpty();
     }
 
     /** Returns whether all backups in the given one's chain exist and have no damaged pages. */
-    public boolean sound(TakenBackup backup) {
-        return complete(backup) && of(backup).stream().allMatch(TakenBackup::sound);
+    public boolean isIntact(TakenBackup backup) {
+        return isComplete(backup) && chainOf(backup).stream().allMatch(TakenBackup::sound);
     }
 
     /**
      * Returns the backup and all that it depends on, back to the full backup, or an empty list if
      * one of them is missing.
      */
-    List<TakenBackup> of(TakenBackup backup) {
+    List<TakenBackup> chainOf(TakenBackup backup) {
         List<TakenBackup> chain = new ArrayList<>(List.of(backup));
         for (String base = backup.base(); base != null; base = chain.getLast().base()) {
             TakenBackup next = backups.get(base);

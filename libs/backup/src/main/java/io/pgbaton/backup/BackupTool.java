@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A backup tool (pgBackRest or WAL-G) that takes and restores a cluster's backups on this host.
- * Every method throws {@link BackupTrouble} if the tool fails.
+ * Every method throws {@link BackupException} if the tool fails.
  */
 public interface BackupTool {
 
@@ -57,7 +57,7 @@ public interface BackupTool {
      * from a major upgrade that was rolled back. Without a backup that WAL is useless, and does not
      * prevent reusing the location.
      */
-    default void prepareAnew(PrimaryServer primary) {
+    default void prepareForNewDatabase(PrimaryServer primary) {
         prepare(primary);
     }
 
@@ -69,9 +69,9 @@ public interface BackupTool {
      * @param incremental whether to store only the changes since the newest backup, which must be
      *     {@linkplain Repository#hasBase usable as a base}
      * @throws DamagedPages if the tool finds damaged pages and therefore keeps no backup
-     * @throws StandbyTrouble if the backup cannot start on the standby
+     * @throws StandbyBackupException if the backup cannot start on the standby
      */
-    void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental);
+    void takeBackup(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental);
 
     /** Deletes all backups and WAL that are older than the given full backup. */
     void removeBefore(TakenBackup oldest);
@@ -80,7 +80,7 @@ public interface BackupTool {
     List<TakenBackup> list();
 
     /** Returns the files of a backup that contain damaged pages. */
-    List<String> damaged(TakenBackup backup);
+    List<String> damagedFiles(TakenBackup backup);
 
     /** Returns the OIDs of the tablespaces in a backup. */
     Set<String> tablespaces(TakenBackup backup);
@@ -89,7 +89,7 @@ public interface BackupTool {
     SortedMap<String, String> segments();
 
     /** Reads a WAL segment's file completely, and returns whether it is intact. */
-    boolean intact(String file);
+    boolean verifySegment(String file);
 
     /**
      * Restores a backup's files into a data directory. Writes nothing outside the given

@@ -20,13 +20,13 @@ public final class CopyOwner {
     private CopyOwner() {}
 
     /** Returns whether this process runs as root. */
-    static boolean root() {
+    static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
     }
 
     /** Returns a command line that runs the given command as the copy's owner. */
-    static List<String> words(List<String> words) {
-        if (!root()) {
+    static List<String> commandLine(List<String> words) {
+        if (!isRoot()) {
             return words;
         }
         List<String> all =
@@ -45,9 +45,9 @@ public final class CopyOwner {
      * Creates a directory with mode 0700 that belongs to the copy's owner, and any missing parent
      * directories.
      *
-     * @throws BackupTrouble if the directory cannot be created
+     * @throws BackupException if the directory cannot be created
      */
-    public static Path folder(Path folder) {
+    public static Path createPrivateDirectory(Path folder) {
         try {
             Path parent = folder.getParent();
             if (parent != null) {
@@ -57,16 +57,17 @@ public final class CopyOwner {
                 Files.createDirectory(folder);
             }
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            take(folder);
+            chown(folder);
             return folder;
         } catch (IOException e) {
-            throw new BackupTrouble("cannot create directory " + folder + ": " + e.getMessage(), e);
+            throw new BackupException(
+                    "cannot create directory " + folder + ": " + e.getMessage(), e);
         }
     }
 
     /** Changes a file's owner to the copy's owner. */
-    static void take(Path file) throws IOException {
-        if (root()) {
+    static void chown(Path file) throws IOException {
+        if (isRoot()) {
             UserPrincipal owner =
                     FileSystems.getDefault()
                             .getUserPrincipalLookupService()

@@ -52,9 +52,9 @@ public final class CopyServer implements AutoCloseable {
      * Returns whether this process can isolate a copy in namespaces, with no network access and no
      * write access outside the copy's own directories.
      */
-    static boolean secludes() {
-        return CopyOwner.root()
-                && Program.asSelf(
+    static boolean canIsolate() {
+        return CopyOwner.isRoot()
+                && Program.runAsCurrentUser(
                                 List.of(
                                         "unshare",
                                         "--mount",
@@ -63,7 +63,7 @@ public final class CopyServer implements AutoCloseable {
                                         "--propagation",
                                         "private",
                                         "true"))
-                        .good();
+                        .succeeded();
     }
 
     /** Starts the server, without waiting for it to accept connections. */
@@ -76,18 +76,19 @@ public final class CopyServer implements AutoCloseable {
                                 script(),
                                 "run-copy",
                                 data.toString(),
-                                new CopyPlace(data).tablespaces().toString(),
+                                new RestoreDirectories(data).tablespaces().toString(),
                                 secluded ? "yes" : "no"));
-        words.addAll(CopyOwner.words(List.of(programs.path("postgres"), "-D", data.toString())));
+        words.addAll(
+                CopyOwner.commandLine(List.of(programs.path("postgres"), "-D", data.toString())));
         File log = data.resolve(LOG).toFile();
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log);
-        Program.clean(builder);
+        Program.cleanEnvironment(builder);
         builder.environment().put("RUN_COPY", script());
         try {
             return new CopyServer(data, programs, builder.start());
         } catch (IOException e) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "cannot start PostgreSQL on the restored copy in "
                             + data
                             + ": "
@@ -104,16 +105,16 @@ public final class CopyServer implements AutoCloseable {
      * Waits until the server accepts connections, and returns the tab-separated result of a query
      * in database {@code postgres}.
      *
-     * @throws BackupTrouble if the server fails to start; the message quotes its error
+     * @throws BackupException if the server fails to start; the message quotes its error
      */
-    public String awaitOpen(String user, String query) {
+    public String awaitReadyAndQuery(String user, String query) {
         while (true) {
-            Optional<String> answer = ask(user, "postgres", query);
+            Optional<String> answer = tryQuery(user, "postgres", query);
             if (answer.isPresent()) {
                 return answer.get();
             }
             if (!runs() || Thread.currentThread().isInterrupted()) {
-                throw new BackupTrouble("the restored copy failed to start: " + lastWords());
+                throw new BackupException("the restored copy failed to start: " + startupError());
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
@@ -123,8 +124,8 @@ public final class CopyServer implements AutoCloseable {
      * Runs a query and returns its tab-separated result, or empty if it fails, for example because
      * the server does not accept connections yet.
      */
-    public Optional<String> ask(String user, String database, String query) {
-        Program.Ended ended =
+    public Optional<String> tryQuery(String user, String database, String query) {
+        Program.Result ended =
                 Program.run(
                         List.of(
                                 programs.path("psql"),
@@ -136,7 +137,7 @@ public final class CopyServer implements AutoCloseable {
                                 "--username=" + user,
                                 "--dbname=dbname=" + Sql.conninfoValue(database),
                                 "--command=" + query));
-        return ended.good() ? Optional.of(ended.output().strip()) : Optional.empty();
+        return ended.succeeded() ? Optional.of(ended.output().strip()) : Optional.empty();
     }
 
     /**
@@ -145,7 +146,7 @@ public final class CopyServer implements AutoCloseable {
      *
      * @return whether all statements succeeded
      */
-    boolean tell(String user, String database, String statements) {
+    boolean executeSecret(String user, String database, String statements) {
         Path file = data.resolve("pgbaton-statements");
         try {
             Files.deleteIfExists(file);
@@ -154,17 +155,17 @@ public final class CopyServer implements AutoCloseable {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
             Files.writeString(file, statements);
-            CopyOwner.take(file);
-            return execute(user, database, file, "--set=ON_ERROR_STOP=1").good();
+            CopyOwner.chown(file);
+            return execute(user, database, file, "--set=ON_ERROR_STOP=1").succeeded();
         } catch (IOException e) {
-            throw new BackupTrouble("cannot write " + file + ": " + e.getMessage(), e);
+            throw new BackupException("cannot write " + file + ": " + e.getMessage(), e);
         } finally {
             delete(file);
         }
     }
 
     /** Executes an SQL file with psql. The returned output includes any errors. */
-    public Program.Ended execute(String user, String database, Path file, String option) {
+    public Program.Result execute(String user, String database, Path file, String option) {
         return Program.run(
                 List.of(
                         programs.path("psql"),
@@ -183,12 +184,12 @@ public final class CopyServer implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw new BackupTrouble("cannot delete " + file + ": " + e.getMessage(), e);
+            throw new BackupException("cannot delete " + file + ": " + e.getMessage(), e);
         }
     }
 
     /** Returns the commit time of the last replayed transaction, or empty if none was replayed. */
-    Optional<Instant> newest() {
+    Optional<Instant> lastReplayedCommitTime() {
         try {
             return Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8).stream()
                     .map(NEWEST::matcher)
@@ -204,7 +205,7 @@ public final class CopyServer implements AutoCloseable {
      * Returns the first FATAL or PANIC message in the server log, or the log's last line if there
      * is none.
      */
-    public String lastWords() {
+    public String startupError() {
         try {
             List<String> lines = Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8);
             return lines.stream()
@@ -227,10 +228,10 @@ public final class CopyServer implements AutoCloseable {
         }
         try {
             if (!process.waitFor(GOOD_ORDER_SECONDS, TimeUnit.SECONDS)) {
-                Program.end(process);
+                Program.terminate(process);
             }
         } catch (InterruptedException e) {
-            Program.end(process);
+            Program.terminate(process);
             Thread.currentThread().interrupt();
         }
     }

@@ -82,7 +82,7 @@ final class CopySettings {
      * @param segmentSize the WAL segment size in bytes; {@code min_wal_size} and {@code
      *     max_wal_size} must be at least twice as large
      */
-    void recover(@Nullable Instant until, String timeline, long segmentSize) {
+    void configureRecovery(@Nullable Instant until, String timeline, long segmentSize) {
         for (String file : FILES) {
             Path cluster = data.resolve(file);
             if (Files.exists(cluster)) {
@@ -112,14 +112,14 @@ final class CopySettings {
     }
 
     /** Removes the recovery settings after recovery, so that the copy starts as a normal server. */
-    void recovered() {
+    void clearRecoverySettings() {
         write("postgresql.auto.conf", "");
     }
 
     /**
      * Restores the cluster's original configuration files, when the copy becomes a cluster node.
      */
-    void ofTheCluster() {
+    void restoreClusterSettings() {
         try {
             for (String file : FILES) {
                 Files.deleteIfExists(data.resolve(file));
@@ -145,14 +145,14 @@ final class CopySettings {
         Path path = data.resolve(file);
         try {
             Files.writeString(path, text, StandardCharsets.UTF_8);
-            CopyOwner.take(path);
+            CopyOwner.chown(path);
         } catch (IOException e) {
             throw unwritten(e);
         }
     }
 
-    private BackupTrouble unwritten(IOException e) {
-        return new BackupTrouble(
+    private BackupException unwritten(IOException e) {
+        return new BackupException(
                 "cannot write the settings of the copy in " + data + ": " + e.getMessage(), e);
     }
 }

@@ -1,7 +1,7 @@
 package io.pgbaton.backup;
 
 /** Thrown when a file exists in the repository but cannot be unpacked. */
-final class DamagedFile extends BackupTrouble {
+final class DamagedFile extends BackupException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.pgbaton.backup;
 
 /** Thrown when a node has damaged pages, which make its backup useless. Retrying does not help. */
-public final class DamagedPages extends BackupTrouble {
+public final class DamagedPages extends BackupException {
 
     private static final long serialVersionUID = 1L;
 

@@ -21,7 +21,7 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
     /**
      * Reads a cluster's backup configuration from etcd.
      *
-     * @throws BackupTrouble if the cluster file has no backup section
+     * @throws BackupException if the cluster file has no backup section
      */
     public static DeclaredBackup of(Store store, String cluster) {
         ClusterSpec spec =
@@ -29,13 +29,13 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
                         .read()
                         .orElseThrow(
                                 () ->
-                                        new BackupTrouble(
+                                        new BackupException(
                                                 "no cluster file has been applied for cluster "
                                                         + cluster
                                                         + "; run pgbaton apply"));
         Backup backup = spec.backup();
         if (backup == null) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "backups are not configured for cluster "
                             + cluster
                             + "; add spec.backup to the cluster file, then run pgbaton apply (docs/backups.md)");
@@ -48,11 +48,11 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
      * backups stay in their location. Returns empty if no upgrade has moved the cluster, or if no
      * backups were configured before it.
      */
-    public static Optional<DeclaredBackup> left(Store store, String cluster) {
+    public static Optional<DeclaredBackup> beforeLastUpgrade(Store store, String cluster) {
         return store.get(Key.majorUpgrade(cluster))
                 .map(Versioned::value)
                 .filter(MajorUpgrade::moved)
-                .map(order -> ClusterSpecReader.stored(order.file()))
+                .map(order -> ClusterSpecReader.readStored(order.file()))
                 .flatMap(
                         spec ->
                                 Optional.ofNullable(spec.backup())
@@ -63,9 +63,9 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
      * Returns whether a backup had completed by the given time, so that the time can be a recovery
      * target.
      *
-     * @throws BackupTrouble if the repository cannot be read from this host
+     * @throws BackupException if the repository cannot be read from this host
      */
-    public boolean leadsTo(Instant moment) {
+    public boolean canRecoverTo(Instant moment) {
         BackupTool tool = BackupTool.of(backup);
         tool.check();
         try {

@@ -33,7 +33,7 @@ public final class FirstCheckpoint {
      *
      * @param timeline the node's current timeline
      * @param progress receives a message if waiting is necessary
-     * @throws BackupTrouble if the node does not respond, or this thread is interrupted
+     * @throws BackupException if the node does not respond, or this thread is interrupted
      */
     public static void await(
             NodeDialer dialer,
@@ -62,12 +62,12 @@ public final class FirstCheckpoint {
             }
             while (!done(session.query(STATE, timeout), timeline)) {
                 if (Thread.currentThread().isInterrupted()) {
-                    throw new BackupTrouble("the backup was interrupted");
+                    throw new BackupException("the backup was interrupted");
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
         } catch (NodeException e) {
-            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
+            throw new BackupException("cannot query the primary: " + e.getMessage(), e);
         }
     }
 

@@ -20,7 +20,7 @@ public final class LastSegment {
      *
      * @return whether the segment was archived; if not, a restore ends at an earlier segment
      */
-    public static boolean send(
+    public static boolean archive(
             NodeDialer dialer, ClusterSpec spec, String primary, Duration timeout) {
         ClusterSpec.Node node = spec.nodeOrThrow(primary);
         try (Session session = dialer.connect(node.address(), PrimaryServer.login(spec), timeout)) {

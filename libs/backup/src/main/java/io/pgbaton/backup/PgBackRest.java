@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PgBackRest implements BackupTool {
 
-    private static final StanzaTurns TURNS = new StanzaTurns();
+    private static final StanzaLocks TURNS = new StanzaLocks();
 
     /**
      * The minor number of the first 2.x release that supports PostgreSQL 17 (pgBackRest release
@@ -102,7 +102,7 @@ final class PgBackRest implements BackupTool {
     public List<BackupTool> repositories() {
         List<Integer> keys =
                 PgBackRestOutput.repositories(
-                        good("listing the repositories", List.of(JSON, "info")));
+                        runOrThrow("listing the repositories", List.of(JSON, "info")));
         return keys.stream()
                 .<BackupTool>map(
                         each -> new PgBackRest(backup, each, keys.size() == 1 ? "" : "repo" + each))
@@ -121,12 +121,12 @@ final class PgBackRest implements BackupTool {
 
     @Override
     public void check() {
-        Program.Ended ended = Program.run(List.of(program(), "version"));
+        Program.Result ended = Program.run(List.of(program(), "version"));
         Matcher version = VERSION.matcher(ended.output().strip());
         if (!version.matches() || Integer.parseInt(version.group(1)) < OLDEST) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "this host has "
-                            + (ended.good() ? ended.output().strip() : "no pgBackRest")
+                            + (ended.succeeded() ? ended.output().strip() : "no pgBackRest")
                             + "; PostgreSQL 17 needs pgBackRest 2."
                             + OLDEST
                             + " or later: install it on this host and on the nodes");
@@ -136,40 +136,43 @@ final class PgBackRest implements BackupTool {
 
     @Override
     public List<TakenBackup> list() {
-        return PgBackRestOutput.backups(good("listing the backups", List.of(JSON, "info")));
+        return PgBackRestOutput.backups(runOrThrow("listing the backups", List.of(JSON, "info")));
     }
 
     @Override
     public SortedMap<String, String> segments() {
         return PgBackRestOutput.segments(
-                good(
+                runOrThrow(
                         "listing the archived WAL",
                         List.of("--recurse", JSON, "repo-ls", "archive/" + backup.stanza())));
     }
 
     @Override
-    public boolean intact(String file) {
+    public boolean verifySegment(String file) {
         List<String> words = new ArrayList<>(List.of("sh", "-c", COMPARE, "compare", file));
         words.addAll(command(List.of("repo-get", "archive/" + backup.stanza() + "/" + file)));
-        return Program.run(words, settings.environment(), Program.Limit.FILE).good();
+        return Program.run(words, settings.environment(), Program.Limit.FILE).succeeded();
     }
 
     @Override
     public void prepare(PrimaryServer primary) {
-        TURNS.make(
+        TURNS.createUnlessInUse(
                 backup.stanza(),
-                () -> good("creating the pgBackRest stanza", words(primary, "stanza-create")));
+                () ->
+                        runOrThrow(
+                                "creating the pgBackRest stanza",
+                                arguments(primary, "stanza-create")));
     }
 
     @Override
-    public void prepareAnew(PrimaryServer primary) {
-        TURNS.make(backup.stanza(), () -> makeAnew(primary));
+    public void prepareForNewDatabase(PrimaryServer primary) {
+        TURNS.createUnlessInUse(backup.stanza(), () -> makeAnew(primary));
     }
 
     private void makeAnew(PrimaryServer primary) {
-        Program.Ended ended = run(words(primary, "stanza-create"), Program.Limit.ANSWER);
+        Program.Result ended = run(arguments(primary, "stanza-create"), Program.Limit.ANSWER);
         if (OF_ANOTHER.matcher(ended.output()).find() && list().isEmpty()) {
-            ended = run(words(primary, "stanza-upgrade"), Program.Limit.ANSWER);
+            ended = run(arguments(primary, "stanza-upgrade"), Program.Limit.ANSWER);
         }
         requireGood("creating the pgBackRest stanza", ended);
     }
@@ -179,8 +182,9 @@ final class PgBackRest implements BackupTool {
      * damaged pages toward retention.
      */
     @Override
-    public void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
-        TURNS.work(backup.stanza(), () -> copy(primary, standby, incremental));
+    public void takeBackup(
+            PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
+        TURNS.runLockingCommand(backup.stanza(), () -> copy(primary, standby, incremental));
     }
 
     private void copy(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
@@ -194,22 +198,23 @@ final class PgBackRest implements BackupTool {
                                 .formatted(
                                         PgBackRestOutput.SOURCE,
                                         standby == null ? PgBackRestOutput.PRIMARY : "standby")));
-        if (standby != null || !incremental || !timesTell()) {
+        if (standby != null || !incremental || !modificationTimesReliable()) {
             words.add("--delta");
         }
         if (standby == null) {
             words.add("--reset-backup-standby");
-            words.addAll(words(primary, "backup"));
-            good("the backup of " + primary.node(), words, Program.Limit.WORK);
+            words.addAll(arguments(primary, "backup"));
+            runOrThrow("the backup of " + primary.node(), words, Program.Limit.WORK);
             return;
         }
         requireServer(standby);
         words.add("--backup-standby");
-        words.addAll(words(settings.twoServers(backup.stanza(), standby), primary, "backup"));
-        Program.Ended ended = run(words, Program.Limit.WORK);
+        words.addAll(
+                arguments(settings.twoServerOptions(backup.stanza(), standby), primary, "backup"));
+        Program.Result ended = run(words, Program.Limit.WORK);
         Matcher unfit = UNFIT.matcher(ended.output());
-        if (!ended.good() && unfit.find()) {
-            throw new StandbyTrouble(standby.node(), unfit.group(1));
+        if (!ended.succeeded() && unfit.find()) {
+            throw new StandbyBackupException(standby.node(), unfit.group(1));
         }
         requireGood("the backup of " + standby.node(), ended);
     }
@@ -224,7 +229,7 @@ final class PgBackRest implements BackupTool {
             socket.connect(
                     new InetSocketAddress(standby.host(), Integer.parseInt(port)), CONNECT_MILLIS);
         } catch (IOException | IllegalArgumentException e) {
-            throw new StandbyTrouble(
+            throw new StandbyBackupException(
                     standby.node(),
                     "no pgBackRest server is reachable on port " + port + " of " + standby.host());
         }
@@ -239,8 +244,9 @@ final class PgBackRest implements BackupTool {
      * backup then lacks them, and so would a later backup that considers the file unchanged. With
      * {@code --delta}, pgBackRest compares checksums instead.
      */
-    private boolean timesTell() {
-        return PgBackRestOutput.ofPrimary(good("listing the backups", List.of(JSON, "info")));
+    private boolean modificationTimesReliable() {
+        return PgBackRestOutput.copiedFromPrimary(
+                runOrThrow("listing the backups", List.of(JSON, "info")));
     }
 
     @Override
@@ -250,20 +256,20 @@ final class PgBackRest implements BackupTool {
                         .filter(backup -> backup.full() && !backup.ended().isBefore(oldest.ended()))
                         .count();
         List<String> words =
-                new ArrayList<>(PgBackRestSettings.expire(Objects.requireNonNull(key)));
+                new ArrayList<>(PgBackRestSettings.retentionOptions(Objects.requireNonNull(key)));
         words.addAll(List.of("--repo%d-retention-full=%d".formatted(key, kept), "expire"));
-        TURNS.work(
+        TURNS.runLockingCommand(
                 backup.stanza(),
                 () ->
-                        good(
+                        runOrThrow(
                                 "expiring the backups older than " + oldest.label(),
                                 words,
                                 Program.Limit.WORK));
     }
 
     @Override
-    public List<String> damaged(TakenBackup backup) {
-        return PgBackRestOutput.damaged(description(backup));
+    public List<String> damagedFiles(TakenBackup backup) {
+        return PgBackRestOutput.damagedFiles(description(backup));
     }
 
     @Override
@@ -272,7 +278,7 @@ final class PgBackRest implements BackupTool {
     }
 
     private String description(TakenBackup backup) {
-        return good(
+        return runOrThrow(
                 "reading the metadata of backup " + backup.label(),
                 List.of(JSON, "--set=" + backup.label(), "info"));
     }
@@ -289,28 +295,28 @@ final class PgBackRest implements BackupTool {
                         // With --delta, only files that differ are replaced.
                         again ? "--delta" : "--no-delta",
                         "restore"));
-        good("the restore of " + label, words, Program.Limit.WORK);
+        runOrThrow("the restore of " + label, words, Program.Limit.WORK);
     }
 
     @Override
     public boolean fetch(String file, Path data, Path to) {
         List<String> words = new ArrayList<>(PgBackRestSettings.FETCH);
         words.addAll(List.of("--pg1-path=" + data, "archive-get", file, to.toString()));
-        Program.Ended ended = run(words, Program.Limit.FILE);
+        Program.Result ended = run(words, Program.Limit.FILE);
         if (ended.status() == MISSING) {
             return false;
         }
-        if (!ended.good() && DAMAGED.matcher(ended.output()).find()) {
+        if (!ended.succeeded() && DAMAGED.matcher(ended.output()).find()) {
             throw new DamagedFile(file);
         }
-        if (!ended.good()) {
-            throw PgBackRestTrouble.of("fetching " + file, repository, ended);
+        if (!ended.succeeded()) {
+            throw PgBackRestErrors.of("fetching " + file, repository, ended);
         }
         return true;
     }
 
-    private List<String> words(PrimaryServer primary, String command) {
-        return words(settings.oneServer(), primary, command);
+    private List<String> arguments(PrimaryServer primary, String command) {
+        return arguments(settings.oneServerOptions(), primary, command);
     }
 
     /**
@@ -318,7 +324,8 @@ final class PgBackRest implements BackupTool {
      *
      * @param others the options for all servers other than the primary
      */
-    private static List<String> words(List<String> others, PrimaryServer primary, String command) {
+    private static List<String> arguments(
+            List<String> others, PrimaryServer primary, String command) {
         List<String> words = new ArrayList<>(others);
         words.addAll(
                 List.of(
@@ -331,22 +338,22 @@ final class PgBackRest implements BackupTool {
         return words;
     }
 
-    private String good(String what, List<String> words) {
-        return good(what, words, Program.Limit.ANSWER);
+    private String runOrThrow(String what, List<String> words) {
+        return runOrThrow(what, words, Program.Limit.ANSWER);
     }
 
-    private String good(String what, List<String> words, Program.Limit limit) {
+    private String runOrThrow(String what, List<String> words, Program.Limit limit) {
         return requireGood(what, run(words, limit));
     }
 
-    private String requireGood(String what, Program.Ended ended) {
-        if (!ended.good()) {
-            throw PgBackRestTrouble.of(what, repository, ended);
+    private String requireGood(String what, Program.Result ended) {
+        if (!ended.succeeded()) {
+            throw PgBackRestErrors.of(what, repository, ended);
         }
         return ended.output();
     }
 
-    private Program.Ended run(List<String> words, Program.Limit limit) {
+    private Program.Result run(List<String> words, Program.Limit limit) {
         return Program.run(command(words), settings.environment(), limit);
     }
 
@@ -366,7 +373,7 @@ final class PgBackRest implements BackupTool {
         if (key != null) {
             all.add("--repo=" + key);
         }
-        all.addAll(settings.words());
+        all.addAll(settings.configOptions());
         all.addAll(words);
         return all;
     }

@@ -35,17 +35,17 @@ final class PgBackRestOutput {
      * cluster's servers cannot use. pgBackRest exits with 0 even if the repository is unreadable,
      * so the status code in the JSON is checked.
      *
-     * @throws BackupTrouble if the repository cannot be read
+     * @throws BackupException if the repository cannot be read
      */
     static List<TakenBackup> backups(String json) {
         List<TakenBackup> backups = new ArrayList<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
             int code = stanza.at("/status/code").asInt();
             if (code != 0 && !EMPTY.contains(code)) {
-                throw new BackupTrouble("the repository cannot be read: " + reason(stanza));
+                throw new BackupException("the repository cannot be read: " + reason(stanza));
             }
             for (JsonNode backup : stanza.path("backup")) {
-                if (isPresent(backup.path("database"), stanza.path("db"))) {
+                if (isOfCurrentDatabase(backup.path("database"), stanza.path("db"))) {
                     backups.add(backup(backup));
                 }
             }
@@ -57,7 +57,7 @@ final class PgBackRestOutput {
      * Returns whether a backup belongs to the repository's current database. Each {@code
      * stanza-upgrade} gives the database a new id.
      */
-    private static boolean isPresent(JsonNode of, JsonNode databases) {
+    private static boolean isOfCurrentDatabase(JsonNode of, JsonNode databases) {
         for (JsonNode database : databases) {
             if (database.path("repo-key").equals(of.path("repo-key"))
                     && database.path("id").asInt() > of.path("id").asInt(Integer.MAX_VALUE)) {
@@ -78,7 +78,7 @@ final class PgBackRestOutput {
 
     private static String reason(JsonNode stanza) {
         String repository = stanza.at("/repo/0/status/message").asText();
-        return PgBackRestTrouble.readable(
+        return PgBackRestErrors.explainError(
                 repository.isEmpty() ? stanza.at("/status/message").asText() : repository);
     }
 
@@ -102,7 +102,7 @@ final class PgBackRestOutput {
      * Returns whether all files of the newest backup, including those it references in earlier
      * backups, were copied from a primary, according to each backup's annotation.
      */
-    static boolean ofPrimary(String json) {
+    static boolean copiedFromPrimary(String json) {
         Set<String> noted = new HashSet<>();
         Set<String> needed = new HashSet<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
@@ -120,7 +120,7 @@ final class PgBackRestOutput {
     }
 
     /** Returns the files of a backup that have pages with a wrong checksum. */
-    static List<String> damaged(String json) {
+    static List<String> damagedFiles(String json) {
         List<String> files = new ArrayList<>();
         for (JsonNode stanza : Json.read(json, JsonNode.class)) {
             for (JsonNode backup : stanza.path("backup")) {

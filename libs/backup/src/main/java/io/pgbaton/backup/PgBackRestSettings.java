@@ -62,7 +62,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      * Returns the options that make retention follow the cluster file: a number of full backups,
      * and all WAL since the oldest.
      */
-    static List<String> expire(int repository) {
+    static List<String> retentionOptions(int repository) {
         return Stream.of(
                         "--repo%d-retention-full-type=count",
                         "--reset-repo%d-retention-archive",
@@ -111,7 +111,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      * Returns the options that name the configuration file, and the include directory that
      * pgBackRest would read by default.
      */
-    List<String> words() {
+    List<String> configOptions() {
         List<String> words = new ArrayList<>(List.of("--config=" + file));
         included().ifPresent(folder -> words.add("--config-include-path=" + folder));
         return words;
@@ -137,7 +137,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      * With a file that lists every node, pgBackRest would find the primary twice, or contact a dead
      * node.
      */
-    List<String> oneServer() {
+    List<String> oneServerOptions() {
         SortedSet<String> words = new TreeSet<>();
         for (Path part : parts()) {
             Matcher option = OTHER_SERVER.matcher(read(part));
@@ -154,14 +154,14 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      *
      * @param stanza the stanza whose section of the file overrides the global one
      */
-    List<String> twoServers(String stanza, StandbyServer second) {
+    List<String> twoServerOptions(String stanza, StandbyServer second) {
         SortedMap<String, String> options = firstServer(stanza);
         options.put("host-type", "tls");
         options.put("host", second.host());
         options.put("path", second.data());
         options.put("port", Integer.toString(second.port()));
         options.put("socket-path", second.sockets());
-        List<String> words = new ArrayList<>(oneServer());
+        List<String> words = new ArrayList<>(oneServerOptions());
         // An option cannot be set and reset at once.
         words.removeIf(word -> options.containsKey(word.replaceFirst("^--reset-(?:pg|db)2-", "")));
         options.forEach((name, value) -> words.add("--pg2-" + name + "=" + value));
@@ -234,7 +234,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
         }
     }
 
-    private static BackupTrouble unreadable(Path path, IOException e) {
-        return new BackupTrouble("cannot read " + path + ": " + e.getMessage(), e);
+    private static BackupException unreadable(Path path, IOException e) {
+        return new BackupException("cannot read " + path + ": " + e.getMessage(), e);
     }
 }

@@ -36,15 +36,15 @@ public record PrimaryServer(
     /**
      * Queries the primary for its directories and system identifier.
      *
-     * @throws BackupTrouble if the node does not respond or is a standby
+     * @throws BackupException if the node does not respond or is a standby
      */
-    public static PrimaryServer ask(
+    public static PrimaryServer query(
             NodeDialer dialer, ClusterSpec spec, String node, Duration timeout) {
         ClusterSpec.Node declared = spec.nodeOrThrow(node);
         try (Session session = dialer.connect(declared.address(), login(spec), timeout)) {
             Rows rows = session.query(PLACES, timeout);
             if ("t".equals(rows.get(0, "standby"))) {
-                throw new BackupTrouble(
+                throw new BackupException(
                         node + " is now a standby; the backup must be repeated on the new primary");
             }
             return new PrimaryServer(
@@ -56,13 +56,13 @@ public record PrimaryServer(
                     String.valueOf(rows.get(0, "system")),
                     spec.credentials().control());
         } catch (NodeException e) {
-            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
+            throw new BackupException("cannot query the primary: " + e.getMessage(), e);
         }
     }
 
     /** Returns the control role's login for queries that do not take the node's lock. */
     static Login login(ClusterSpec spec) {
         ClusterSpec.Role control = spec.credentials().control();
-        return Login.look(control, ControlSession.DATABASE);
+        return Login.readOnly(control, ControlSession.DATABASE);
     }
 }

@@ -31,10 +31,10 @@ public final class Program {
      *
      * @param output standard output and standard error combined
      */
-    public record Ended(int status, String output) {
+    public record Result(int status, String output) {
 
         /** Returns whether the exit status is 0. */
-        public boolean good() {
+        public boolean succeeded() {
             return status == 0;
         }
     }
@@ -63,9 +63,9 @@ public final class Program {
     /**
      * Runs a short command as the {@link CopyOwner}. Interrupting the thread terminates it.
      *
-     * @throws BackupTrouble if the program cannot be started, times out, or is interrupted
+     * @throws BackupException if the program cannot be started, times out, or is interrupted
      */
-    public static Ended run(List<String> words) {
+    public static Result run(List<String> words) {
         return run(words, Map.of(), Limit.ANSWER);
     }
 
@@ -73,32 +73,32 @@ public final class Program {
      * Runs a program as the {@link CopyOwner} with additional environment variables, which other
      * users cannot read.
      */
-    public static Ended run(List<String> words, Map<String, String> environment, Limit limit) {
-        return ended(words.getFirst(), CopyOwner.words(words), environment, limit);
+    public static Result run(List<String> words, Map<String, String> environment, Limit limit) {
+        return ended(words.getFirst(), CopyOwner.commandLine(words), environment, limit);
     }
 
     /** Runs a program as the user of this process. */
-    static Ended asSelf(List<String> words) {
+    static Result runAsCurrentUser(List<String> words) {
         return ended(words.getFirst(), words, Map.of(), Limit.WORK);
     }
 
-    private static Ended ended(
+    private static Result ended(
             String name, List<String> words, Map<String, String> environment, Limit limit) {
         Process process = start(words, environment);
         // Read the output on another thread, so that this one can react to an interrupt.
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> read(process, output));
-        CompletableFuture<Ended> ended =
+        CompletableFuture<Result> ended =
                 process.onExit()
-                        .thenCombine(output, (over, said) -> new Ended(over.exitValue(), said));
+                        .thenCombine(output, (over, said) -> new Result(over.exitValue(), said));
         Idleness idleness = new Idleness(process.toHandle(), limit.idle());
         while (true) {
             try {
                 return ended.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (idleness.nanos() > limit.time().toNanos()) {
-                    end(process);
-                    throw new BackupTrouble(
+                    terminate(process);
+                    throw new BackupException(
                             "%s %s for %d minutes and was terminated; check whether the repository and this host's disks are responding"
                                     .formatted(
                                             name,
@@ -107,12 +107,12 @@ public final class Program {
                             e);
                 }
             } catch (ExecutionException e) {
-                throw new BackupTrouble(
+                throw new BackupException(
                         name + " printed more than " + (MOST >> 20) + " MB and was terminated", e);
             } catch (InterruptedException e) {
-                end(process);
+                terminate(process);
                 Thread.currentThread().interrupt();
-                throw new BackupTrouble(
+                throw new BackupException(
                         name + " was terminated because the operation was interrupted", e);
             }
         }
@@ -120,14 +120,14 @@ public final class Program {
 
     private static Process start(List<String> words, Map<String, String> environment) {
         ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-        clean(builder);
+        cleanEnvironment(builder);
         builder.environment().putAll(environment);
         try {
             Process process = builder.start();
             process.getOutputStream().close();
             return process;
         } catch (IOException e) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "cannot run " + words.getFirst() + " on this host; install it", e);
         }
     }
@@ -136,7 +136,7 @@ public final class Program {
      * Removes the inherited {@code PG*} environment variables, which are meant for other programs,
      * and sets the C locale.
      */
-    static void clean(ProcessBuilder builder) {
+    static void cleanEnvironment(ProcessBuilder builder) {
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.toUpperCase(Locale.ROOT).startsWith("PG"));
@@ -149,7 +149,7 @@ public final class Program {
             if (said.length <= MOST) {
                 output.complete(new String(said, StandardCharsets.UTF_8));
             } else {
-                end(process);
+                terminate(process);
                 output.completeExceptionally(new IOException("output limit exceeded"));
             }
         } catch (IOException e) {
@@ -162,7 +162,7 @@ public final class Program {
      * Terminates a process and all its descendants. Sends SIGTERM first, so that the process can
      * clean up.
      */
-    static void end(Process process) {
+    static void terminate(Process process) {
         List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
         process.destroy();
         try {

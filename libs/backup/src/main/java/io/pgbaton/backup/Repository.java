@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable String sent) {
 
     /** Lists the backups and WAL segments in a repository. */
-    public static Repository read(BackupTool tool, PrimaryLog primary) {
+    public static Repository read(BackupTool tool, PrimaryWalState primary) {
         return new Repository(
                 tool.list(),
                 ArchivedWal.of(tool.segments(), primary.line(), primary.segmentSize()),
@@ -33,9 +33,12 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
     }
 
     private boolean counts(TakenBackup backup, BackupChains chains) {
-        return chains.sound(backup)
-                && chains.of(backup).stream()
-                        .allMatch(needed -> log.line().reaches(needed.timeline(), needed.end()))
+        return chains.isIntact(backup)
+                && chains.chainOf(backup).stream()
+                        .allMatch(
+                                needed ->
+                                        log.line()
+                                                .includesPosition(needed.timeline(), needed.end()))
                 && log.missing(backup.start(), backup.end()).isEmpty();
     }
 
@@ -60,7 +63,7 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
     }
 
     /** Returns the unusable backups, which are retained in addition to the usable ones. */
-    public List<TakenBackup> useless() {
+    public List<TakenBackup> unusable() {
         List<TakenBackup> usable = usable();
         return backups.stream().filter(backup -> !usable.contains(backup)).toList();
     }
@@ -69,12 +72,12 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
      * Returns whether no backup is usable although some have no damaged pages. Either the WAL that
      * they need is missing, or they are not in the cluster's timeline history.
      */
-    public boolean worthless() {
+    public boolean nothingRestorable() {
         return usable().isEmpty() && backups.stream().anyMatch(TakenBackup::sound);
     }
 
     /** Returns the first missing WAL segment since the newest usable backup. */
-    public Optional<String> hole() {
+    public Optional<String> firstMissingSegment() {
         List<TakenBackup> usable = usable();
         if (usable.isEmpty() || sent == null) {
             return Optional.empty();
@@ -83,8 +86,8 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
     }
 
     /** Returns the file for each WAL segment since the newest usable backup. */
-    public SortedMap<String, String> newest() {
+    public SortedMap<String, String> segmentsSinceLastBackup() {
         List<TakenBackup> usable = usable();
-        return usable.isEmpty() ? new TreeMap<>() : log.since(usable.getLast().start());
+        return usable.isEmpty() ? new TreeMap<>() : log.filesSince(usable.getLast().start());
     }
 }

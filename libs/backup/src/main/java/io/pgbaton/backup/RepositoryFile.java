@@ -11,11 +11,11 @@ final class RepositoryFile {
     /**
      * Checks that the backup tool's configuration file is readable on this host.
      *
-     * @throws BackupTrouble if it is not
+     * @throws BackupException if it is not
      */
     static void require(Backup backup) {
         if (!Files.isReadable(backup.repository())) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     backup.repository()
                             + " (spec.backup.repository) cannot be read on this host; install the backup tool's configuration"
                             + " file there, with the same repository as on the nodes");

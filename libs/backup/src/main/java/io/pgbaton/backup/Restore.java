@@ -75,28 +75,28 @@ public record Restore(
      * Restores a copy from the first repository from which the recovery target can be reached.
      *
      * @param until the recovery target time, or null to recover to the end of the archived WAL
-     * @throws BackupTrouble if the restore fails; the directory is then kept for inspection
+     * @throws BackupException if the restore fails; the directory is then kept for inspection
      */
-    public Restored to(Path folder, @Nullable Instant until) {
-        Path data = free(folder);
+    public Restored restoreTo(Path folder, @Nullable Instant until) {
+        Path data = checkTargetDirectory(folder);
         List<BackupTool> repositories = repositories();
         for (BackupTool repository : repositories.subList(0, repositories.size() - 1)) {
             try {
-                return from(repository, data, until);
-            } catch (BackupTrouble e) {
+                return restoreFrom(repository, data, until);
+            } catch (BackupException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 progress.accept(repository.repository() + ": " + e.getMessage());
             }
         }
-        return from(repositories.getLast(), data, until);
+        return restoreFrom(repositories.getLast(), data, until);
     }
 
     /**
      * Returns the repositories to restore from.
      *
-     * @throws BackupTrouble if the backup tool or its configuration is missing on this host
+     * @throws BackupException if the backup tool or its configuration is missing on this host
      */
     public List<BackupTool> repositories() {
         BackupTool tool = BackupTool.of(Objects.requireNonNull(spec.backup()));
@@ -109,22 +109,22 @@ public record Restore(
      * has a suitable one.
      *
      * @param until the recovery target time, or null for the end of the archived WAL
-     * @throws Tablespaces if that backup has tablespaces
+     * @throws TablespacesNotSupported if that backup has tablespaces
      * @throws NoBackup if all repositories are readable and none has a suitable backup
-     * @throws BackupTrouble if a repository is unreadable and no other has a suitable backup
+     * @throws BackupException if a repository is unreadable and no other has a suitable backup
      */
-    public TakenBackup first(@Nullable Instant until) {
-        BackupTrouble trouble = null;
+    public TakenBackup startingBackup(@Nullable Instant until) {
+        BackupException trouble = null;
         for (BackupTool repository : repositories()) {
             try {
                 TakenBackup first = UsableBackups.before(repository.list(), until).getFirst();
                 if (!repository.tablespaces(first).isEmpty()) {
-                    throw new Tablespaces();
+                    throw new TablespacesNotSupported();
                 }
                 return first;
-            } catch (Tablespaces e) {
+            } catch (TablespacesNotSupported e) {
                 throw e;
-            } catch (BackupTrouble e) {
+            } catch (BackupException e) {
                 trouble = trouble == null || trouble instanceof NoBackup ? e : trouble;
             }
         }
@@ -132,18 +132,19 @@ public record Restore(
     }
 
     /** Restores a copy from the given repository only. */
-    public Restored from(BackupTool tool, Path data, @Nullable Instant until) {
+    public Restored restoreFrom(BackupTool tool, Path data, @Nullable Instant until) {
         try {
-            return from(tool, data, until, Set.of(), true);
-        } catch (HalfDropped within) {
+            return restoreFrom(tool, data, until, Set.of(), true);
+        } catch (PartlyDroppedDatabase within) {
             progress.accept(within.getMessage() + "; restoring again to one commit earlier");
             try {
-                return from(tool, data, within.before(), within.withMissingFiles(), true);
-            } catch (HalfDropped before) {
+                return restoreFrom(
+                        tool, data, within.earlierTarget(), within.withMissingFiles(), true);
+            } catch (PartlyDroppedDatabase before) {
                 progress.accept(
                         "restoring to the original target, because these databases were already partly dropped before it: "
                                 + String.join(", ", before.databases()));
-                return from(tool, data, until, Set.of(), false);
+                return restoreFrom(tool, data, until, Set.of(), false);
             }
         }
     }
@@ -154,16 +155,16 @@ public record Restore(
      * @param dropped partly dropped databases to make valid again
      * @param strict whether a partly dropped database aborts the attempt
      */
-    private Restored from(
+    private Restored restoreFrom(
             BackupTool tool,
             Path data,
             @Nullable Instant until,
             Set<String> dropped,
             boolean strict) {
         long start = System.nanoTime();
-        CopyPlace place = new CopyPlace(data);
-        boolean again = place.free();
-        CopyOwner.folder(data);
+        RestoreDirectories place = new RestoreDirectories(data);
+        boolean again = place.requireReplaceable();
+        CopyOwner.createPrivateDirectory(data);
         String useless = "";
         for (TakenBackup backup : UsableBackups.before(tool.list(), until)) {
             progress.accept(
@@ -177,23 +178,23 @@ public record Restore(
             if (!again) {
                 requireRoom(data, backup.size());
             }
-            place.unpack();
+            place.markUnpacking();
             tool.restore(backup.label(), data, place.tablespaces(), again);
-            place.unpacked();
+            place.markUnpacked();
             ServerPrograms programs = ServerPrograms.of(data);
-            ArchivedWal archived = archived(tool, backup, data, programs.segmentSize(data));
-            useless = useless(backup, archived);
+            ArchivedWal archived = listArchivedWal(tool, backup, data, programs.segmentSize(data));
+            useless = unusableReason(backup, archived);
             if (useless.isEmpty()) {
                 // Recovering on the backup's own timeline needs no history file.
                 String goal = backup.timeline() == timeline ? "current" : "" + timeline;
-                new CopySettings(data).recover(until, goal, archived.segmentSize());
+                new CopySettings(data).configureRecovery(until, goal, archived.segmentSize());
                 return opened(
                         tool, backup, data, until, archived, programs, start, dropped, strict);
             }
             progress.accept(useless);
             again = true;
         }
-        throw new BackupTrouble(
+        throw new BackupException(
                 "no backup can be restored: "
                         + useless
                         + "; take a new backup: pgbaton backup now");
@@ -203,8 +204,9 @@ public record Restore(
      * Lists the archived WAL, and lists it again after waiting for the archiver if there is a gap.
      * A tool that uploads segments in parallel leaves short-lived gaps.
      */
-    private ArchivedWal archived(BackupTool tool, TakenBackup backup, Path data, long segmentSize) {
-        TimelineHistory line = line(tool, backup, data);
+    private ArchivedWal listArchivedWal(
+            BackupTool tool, TakenBackup backup, Path data, long segmentSize) {
+        TimelineHistory line = fetchTimelineHistory(tool, backup, data);
         ArchivedWal listed = ArchivedWal.of(tool.segments(), line, segmentSize);
         if (listed.firstGap(backup.start()).isEmpty()
                 || !archiver.await(listed.newest(), () -> false)) {
@@ -217,8 +219,8 @@ public record Restore(
      * Returns the reason why a backup cannot be recovered to the cluster's current timeline, or an
      * empty string if it can.
      */
-    private static String useless(TakenBackup backup, ArchivedWal archived) {
-        if (!archived.line().reaches(backup.timeline(), backup.end())) {
+    private static String unusableReason(TakenBackup backup, ArchivedWal archived) {
+        if (!archived.line().includesPosition(backup.timeline(), backup.end())) {
             return backup.label()
                     + " ends after the point where the cluster switched away from its timeline";
         }
@@ -242,20 +244,20 @@ public record Restore(
             long start,
             Set<String> dropped,
             boolean strict) {
-        boolean secluded = CopyServer.secludes();
+        boolean secluded = CopyServer.canIsolate();
         if (!secluded && hasTablespaces(data)) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "the cluster has tablespaces, and without isolation the restored copy could write to the original ones;"
                             + " run the restore as root");
         }
         progress.accept("replaying the WAL of timeline " + timeline);
-        allowTablespaces(data, secluded);
+        setTablespacesWritable(data, secluded);
         Restored restored;
         try (WalSupply supply = new WalSupply(data, tool, archived);
                 CopyServer server = CopyServer.start(data, programs, secluded)) {
-            String[] state = state(server, supply, until);
+            String[] state = awaitRecoveryState(server, supply, until);
             // Without a recovery target, never go back: all archived commits must be kept.
-            HalfDropped.check(
+            PartlyDroppedDatabase.check(
                     server, state[3], dropped, strict && until != null ? time(state[1]) : null);
             restored =
                     new Restored(
@@ -268,8 +270,8 @@ public record Restore(
                             state[3],
                             programs.path("pg_ctl"));
         }
-        allowTablespaces(data, true);
-        new CopySettings(data).recovered();
+        setTablespacesWritable(data, true);
+        new CopySettings(data).clearRecoverySettings();
         return restored;
     }
 
@@ -278,13 +280,13 @@ public record Restore(
      * in the backup, in the cluster's own tablespace directory. A read-only {@code pg_tblspc} stops
      * replay there; this is unnecessary for an isolated copy, which cannot write to that directory.
      */
-    private static void allowTablespaces(Path data, boolean allowed) {
+    private static void setTablespacesWritable(Path data, boolean allowed) {
         Path links = data.resolve("pg_tblspc");
         try {
             Files.setPosixFilePermissions(
                     links, PosixFilePermissions.fromString(allowed ? "rwx------" : "r-x------"));
         } catch (IOException e) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "cannot change the permissions of " + links + ": " + e.getMessage(), e);
         }
     }
@@ -292,7 +294,7 @@ public record Restore(
     private static void requireRoom(Path data, long size) {
         long free = data.toFile().getUsableSpace();
         if (free < size) {
-            throw new NoRoom(data, free, size);
+            throw new InsufficientSpace(data, free, size);
         }
     }
 
@@ -301,11 +303,11 @@ public record Restore(
      * copy, which will be replaced.
      *
      * @return the directory's path with symbolic links resolved
-     * @throws BackupTrouble if the directory contains anything else
+     * @throws BackupException if the directory contains anything else
      */
-    public static Path free(Path folder) {
-        Path data = CopyPlace.real(folder);
-        new CopyPlace(data).free();
+    public static Path checkTargetDirectory(Path folder) {
+        Path data = RestoreDirectories.realPath(folder);
+        new RestoreDirectories(data).requireReplaceable();
         return data;
     }
 
@@ -313,8 +315,8 @@ public record Restore(
      * Returns whether a restore has already started in a directory, so that another one will reuse
      * its contents.
      */
-    public static boolean begun(Path folder) {
-        return new CopyPlace(CopyPlace.real(folder)).begun();
+    public static boolean hasStarted(Path folder) {
+        return new RestoreDirectories(RestoreDirectories.realPath(folder)).containsCopy();
     }
 
     /**
@@ -322,15 +324,15 @@ public record Restore(
      * configuration and deletes the restore's own files. Also marks the new timeline's history file
      * for archiving, because the repository does not have it yet.
      */
-    public static void handOver(Path data) {
-        new CopySettings(data).ofTheCluster();
+    public static void convertToNode(Path data) {
+        new CopySettings(data).restoreClusterSettings();
         try {
-            CopyMark.remove(data);
+            RestoreMarkerFile.remove(data);
             Files.deleteIfExists(data.resolve(CopyServer.LOG));
             Files.deleteIfExists(data.resolve(WalSupply.NAME));
             archiveHistory(data.resolve("pg_wal"));
         } catch (IOException e) {
-            throw new BackupTrouble("cannot write to " + data + ": " + e.getMessage(), e);
+            throw new BackupException("cannot write to " + data + ": " + e.getMessage(), e);
         }
     }
 
@@ -363,7 +365,7 @@ public record Restore(
                 .max(Comparator.naturalOrder())
                 .orElseThrow(
                         () ->
-                                new BackupTrouble(
+                                new BackupException(
                                         "the repository has no backups or WAL of this cluster"));
     }
 
@@ -371,7 +373,7 @@ public record Restore(
      * Fetches the history of the cluster's timeline. A repository created after the timeline began
      * never receives the history file, but then has only backups of that timeline.
      */
-    private TimelineHistory line(BackupTool tool, TakenBackup backup, Path data) {
+    private TimelineHistory fetchTimelineHistory(BackupTool tool, TakenBackup backup, Path data) {
         if (timeline == 1) {
             return new TimelineHistory(1, List.of());
         }
@@ -388,7 +390,7 @@ public record Restore(
                 archiver.await(file, arrived);
             }
             if (!arrived.getAsBoolean()) {
-                throw new BackupTrouble(
+                throw new BackupException(
                         "%s, the history of the cluster's current timeline, is not in the repository; check why the primary does not archive: docs/backups.md#archive-behind"
                                 .formatted(file));
             }
@@ -396,7 +398,7 @@ public record Restore(
             Files.delete(fetched);
             return TimelineHistory.parse(timeline, text);
         } catch (IOException e) {
-            throw new BackupTrouble("cannot read " + fetched + ": " + e.getMessage(), e);
+            throw new BackupException("cannot read " + fetched + ": " + e.getMessage(), e);
         }
     }
 
@@ -411,52 +413,53 @@ public record Restore(
     /**
      * Waits for recovery to finish, and returns the columns of the query that shows how far it got.
      */
-    private String[] state(CopyServer server, WalSupply supply, @Nullable Instant until) {
+    private String[] awaitRecoveryState(
+            CopyServer server, WalSupply supply, @Nullable Instant until) {
         String user = spec.credentials().control().user();
         while (true) {
-            String trouble = supply.trouble();
+            String trouble = supply.failure();
             if (trouble != null) {
-                throw new BackupTrouble(trouble);
+                throw new BackupException(trouble);
             }
             if (!server.runs()) {
                 throw ended(server, supply);
             }
             // The restored data may predate the control role.
             Optional<String> state =
-                    server.ask(user, "postgres", STATE)
-                            .or(() -> server.ask(CopyOwner.NAME, "postgres", STATE));
+                    server.tryQuery(user, "postgres", STATE)
+                            .or(() -> server.tryQuery(CopyOwner.NAME, "postgres", STATE));
             if (state.isPresent() && state.get().startsWith("f")) {
-                String hole = until == null ? supply.brokenOff() : null;
+                String hole = until == null ? supply.gapAtEndOfRecovery() : null;
                 if (hole != null) {
                     throw ended(server, hole);
                 }
                 return state.get().split("\t", -1);
             }
             if (Thread.currentThread().isInterrupted()) {
-                throw new BackupTrouble("the restore was interrupted");
+                throw new BackupException("the restore was interrupted");
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }
 
-    private static BackupTrouble ended(CopyServer server, WalSupply supply) {
-        String words = server.lastWords();
+    private static BackupException ended(CopyServer server, WalSupply supply) {
+        String words = server.startupError();
         boolean early = words.contains(TOO_EARLY);
-        String hole = early ? supply.brokenOff() : supply.hole();
+        String hole = early ? supply.gapAtEndOfRecovery() : supply.gapMessage();
         if (hole != null) {
             return ended(server, hole);
         }
-        return new BackupTrouble(
+        return new BackupException(
                 early
                         ? "the archived WAL ends before the recovery target; use --latest to recover to the end of the archive"
                         : "the restored copy failed to start: " + words);
     }
 
-    private static BackupTrouble ended(CopyServer server, String hole) {
-        return new BackupTrouble(
+    private static BackupException ended(CopyServer server, String hole) {
+        return new BackupException(
                 hole
-                        + server.newest()
-                                .map(Restore::before)
+                        + server.lastReplayedCommitTime()
+                                .map(Restore::latestTargetHint)
                                 .orElse("; take a backup: pgbaton backup now"));
     }
 
@@ -464,7 +467,7 @@ public record Restore(
      * Returns a hint with the latest reachable recovery target. The target is just before the last
      * commit, because PostgreSQL needs to see a later commit to stop.
      */
-    private static String before(Instant newest) {
+    private static String latestTargetHint(Instant newest) {
         Instant last = newest.minus(1, ChronoUnit.MICROS).truncatedTo(ChronoUnit.MILLIS);
         return "; to recover to the latest time before that point: pgbaton restore --time " + last;
     }

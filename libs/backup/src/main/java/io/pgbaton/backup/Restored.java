@@ -29,10 +29,10 @@ public record Restored(
         String pgCtl) {
 
     /** Returns the shell command with which the user can start the copy. */
-    public String start() {
+    public String startCommand() {
         return "%s%s -D %s -l %3$s/log -w start"
                 .formatted(
-                        CopyOwner.root() ? "runuser -u " + CopyOwner.NAME + " -- " : "",
+                        CopyOwner.isRoot() ? "runuser -u " + CopyOwner.NAME + " -- " : "",
                         pgCtl,
                         data);
     }

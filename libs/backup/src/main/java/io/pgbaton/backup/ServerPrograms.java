@@ -44,17 +44,17 @@ public record ServerPrograms(@Nullable Path folder) {
             if (said.matches("(?s).*\\b" + major + "(\\D.*)?")) {
                 return new ServerPrograms(null);
             }
-        } catch (BackupTrouble e) {
-            throw new BackupTrouble(missing, e);
+        } catch (BackupException e) {
+            throw new BackupException(missing, e);
         }
-        throw new BackupTrouble(missing);
+        throw new BackupException(missing);
     }
 
     private static String version(Path data) {
         try {
             return Files.readString(data.resolve("PG_VERSION")).strip();
         } catch (IOException e) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     data + " has no PG_VERSION file, so it is not a restored data directory", e);
         }
     }
@@ -66,7 +66,7 @@ public record ServerPrograms(@Nullable Path folder) {
 
     /** Returns the WAL segment size in bytes, from the copy's control file. */
     public long segmentSize(Path data) {
-        Program.Ended ended = Program.run(List.of(path("pg_controldata"), "--pgdata=" + data));
+        Program.Result ended = Program.run(List.of(path("pg_controldata"), "--pgdata=" + data));
         return ended.output()
                 .lines()
                 .filter(line -> line.startsWith("Bytes per WAL segment:"))
@@ -74,7 +74,7 @@ public record ServerPrograms(@Nullable Path folder) {
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new BackupTrouble(
+                                new BackupException(
                                         "the control file of "
                                                 + data
                                                 + " cannot be read: "

@@ -31,7 +31,7 @@ final class SpareStandbys {
     static List<String> of(ClusterSpec spec, Topology topology, Map<String, Long> behind) {
         return spec.nodes().stream()
                 .filter(node -> behind.getOrDefault(node.name(), Long.MAX_VALUE) <= MOST_BEHIND)
-                .filter(node -> spared(node.name(), topology, behind.keySet()))
+                .filter(node -> isDispensable(node.name(), topology, behind.keySet()))
                 .sorted(
                         Comparator.comparing((ClusterSpec.Node node) -> needed(node, topology))
                                 .thenComparing(ClusterSpec.Node::priority)
@@ -45,7 +45,7 @@ final class SpareStandbys {
     }
 
     /** Returns whether the other streaming standbys satisfy every quorum rule without this node. */
-    private static boolean spared(String node, Topology topology, Set<String> streaming) {
+    private static boolean isDispensable(String node, Topology topology, Set<String> streaming) {
         Set<String> others = new TreeSet<>(streaming);
         others.remove(node);
         return topology.rules().stream().allMatch(rule -> rule.acknowledgedBy(others));

@@ -42,15 +42,16 @@ public record StandbyServer(String node, String host, int port, String data, Str
     /**
      * Returns the suitable standby that the cluster depends on least, or empty if there is none.
      *
-     * @throws BackupTrouble if the primary does not respond
+     * @throws BackupException if the primary does not respond
      */
-    public static Optional<StandbyServer> spare(
+    public static Optional<StandbyServer> findSpare(
             NodeDialer dialer, ClusterSpec spec, Topology topology, Duration timeout) {
         return SpareStandbys.of(spec, topology, behind(dialer, spec, topology.primary(), timeout))
                 .stream()
                 .flatMap(
                         node ->
-                                ask(dialer, spec, spec.nodeOrThrow(node), topology, timeout)
+                                queryDirectories(
+                                        dialer, spec, spec.nodeOrThrow(node), topology, timeout)
                                         .stream())
                 .findFirst();
     }
@@ -69,7 +70,7 @@ public record StandbyServer(String node, String host, int port, String data, Str
             }
             return behind;
         } catch (NodeException e) {
-            throw new BackupTrouble("cannot query the primary: " + e.getMessage(), e);
+            throw new BackupException("cannot query the primary: " + e.getMessage(), e);
         }
     }
 
@@ -77,7 +78,7 @@ public record StandbyServer(String node, String host, int port, String data, Str
      * Queries a standby for its directories. Returns empty if it is not replaying the sealed
      * timeline or does not respond.
      */
-    private static Optional<StandbyServer> ask(
+    private static Optional<StandbyServer> queryDirectories(
             NodeDialer dialer,
             ClusterSpec spec,
             ClusterSpec.Node node,

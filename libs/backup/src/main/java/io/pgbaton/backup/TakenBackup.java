@@ -36,7 +36,7 @@ public record TakenBackup(
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** Returns the earliest recovery target time that can be reached from this backup. */
-    public Instant leadsTo() {
+    public Instant earliestTarget() {
         return ended.plus(SECOND);
     }
 }

@@ -23,7 +23,7 @@ final class UsableBackups {
         BackupChains chains = new BackupChains(backups);
         List<TakenBackup> newestFirst =
                 backups.stream()
-                        .filter(chains::complete)
+                        .filter(chains::isComplete)
                         .sorted(Comparator.comparing(TakenBackup::ended).reversed())
                         .toList();
         if (newestFirst.isEmpty()) {
@@ -35,15 +35,15 @@ final class UsableBackups {
         }
         List<TakenBackup> complete =
                 newestFirst.stream()
-                        .filter(backup -> until == null || !backup.leadsTo().isAfter(until))
-                        .sorted(Comparator.comparing(backup -> !chains.sound(backup)))
+                        .filter(backup -> until == null || !backup.earliestTarget().isAfter(until))
+                        .sorted(Comparator.comparing(backup -> !chains.isIntact(backup)))
                         .toList();
         if (complete.isEmpty()) {
             throw new NoBackup(
                     "the oldest backup ended at "
                             + newestFirst.getLast().ended()
                             + "; the earliest possible recovery target is "
-                            + newestFirst.getLast().leadsTo()
+                            + newestFirst.getLast().earliestTarget()
                             + ", which is later than the requested "
                             + until);
         }

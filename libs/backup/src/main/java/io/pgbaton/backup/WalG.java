@@ -70,11 +70,11 @@ final class WalG implements BackupTool {
 
     @Override
     public void check() {
-        Program.Ended ended = Program.run(List.of(program(), "--version"));
-        if (!ended.good() || old(ended.output())) {
-            throw new BackupTrouble(
+        Program.Result ended = Program.run(List.of(program(), "--version"));
+        if (!ended.succeeded() || isUnsupportedVersion(ended.output())) {
+            throw new BackupException(
                     "this host has "
-                            + (ended.good() ? ended.output().strip() : "no WAL-G")
+                            + (ended.succeeded() ? ended.output().strip() : "no WAL-G")
                             + "; install WAL-G "
                             + OLDEST
                             + " or later on this host and on the nodes");
@@ -86,7 +86,7 @@ final class WalG implements BackupTool {
      * Returns whether the output of {@code --version} names an unsupported version. A build from a
      * branch prints no version and is accepted.
      */
-    static boolean old(String printed) {
+    static boolean isUnsupportedVersion(String printed) {
         Matcher version = VERSION.matcher(printed);
         return version.find() && Runtime.Version.parse(version.group(1)).compareTo(OLDEST) < 0;
     }
@@ -99,11 +99,11 @@ final class WalG implements BackupTool {
      * Throws if the repository has backups of another database. WAL-G would mix the two, and expire
      * one database's backups in favor of the other's.
      */
-    private void requireNoOther(PrimaryServer primary) {
-        Set<String> others = new TreeSet<>(WalGOutput.systems(listed()));
+    private void requireNoForeignBackups(PrimaryServer primary) {
+        Set<String> others = new TreeSet<>(WalGOutput.systemIdentifiers(listed()));
         others.remove(primary.system());
         if (!others.isEmpty()) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "the repository has backups of another database (system identifier %s, but %s has %s); configure a separate path for this cluster in %s"
                             .formatted(
                                     String.join(", ", others),
@@ -119,9 +119,10 @@ final class WalG implements BackupTool {
      * repository, so this method checks for it.
      */
     @Override
-    public void take(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
-        requireNoOther(primary);
-        Program.Ended ended =
+    public void takeBackup(
+            PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
+        requireNoForeignBackups(primary);
+        Program.Result ended =
                 run(
                         login(primary),
                         List.of("backup-push", "--full", "--verify"),
@@ -129,12 +130,12 @@ final class WalG implements BackupTool {
         if (ended.output().contains(WRONG_CHECKSUMS)) {
             throw new DamagedPages(primary.node() + " has damaged pages", primary.node());
         }
-        if (!ended.good()) {
+        if (!ended.succeeded()) {
             throw trouble("the backup of " + primary.node(), ended);
         }
         String first = WalGOutput.firstSegment(list().getLast());
         if (!segments().containsKey(first)) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "the backup is in the repository, but its WAL (%s) is not: archive_command on %s writes to a different repository than %s"
                             .formatted(first, primary.node(), backup.repository()));
         }
@@ -142,7 +143,7 @@ final class WalG implements BackupTool {
 
     @Override
     public void removeBefore(TakenBackup oldest) {
-        good(
+        runOrThrow(
                 "expiring the backups older than " + oldest.label(),
                 NO_LOGIN,
                 List.of("delete", "before", "FIND_FULL", oldest.label(), "--confirm"),
@@ -154,7 +155,7 @@ final class WalG implements BackupTool {
      * one is damaged.
      */
     @Override
-    public List<String> damaged(TakenBackup backup) {
+    public List<String> damagedFiles(TakenBackup backup) {
         return List.of();
     }
 
@@ -164,10 +165,10 @@ final class WalG implements BackupTool {
     }
 
     private String description(String label) {
-        return good(
+        return runOrThrow(
                 "reading the metadata of backup " + label,
                 NO_LOGIN,
-                List.of("st", "cat", WalGOutput.description(label)));
+                List.of("st", "cat", WalGOutput.sentinelPath(label)));
     }
 
     private static Map<String, String> login(PrimaryServer primary) {
@@ -195,23 +196,24 @@ final class WalG implements BackupTool {
     }
 
     private String listed() {
-        return good("listing the backups", NO_LOGIN, List.of("backup-list", "--detail", "--json"));
+        return runOrThrow(
+                "listing the backups", NO_LOGIN, List.of("backup-list", "--detail", "--json"));
     }
 
     @Override
     public SortedMap<String, String> segments() {
         return WalGOutput.segments(
-                good(
+                runOrThrow(
                         "listing the archived WAL",
                         NO_LOGIN,
                         List.of("st", "ls", "--recursive", WAL)));
     }
 
     @Override
-    public boolean intact(String file) {
+    public boolean verifySegment(String file) {
         List<String> words = new ArrayList<>(List.of("sh", "-c", "\"$@\" >/dev/null", "read"));
         words.addAll(command(List.of("st", "cat", "--decrypt", "--decompress", WAL + "/" + file)));
-        return Program.run(words, Map.of(), Program.Limit.FILE).good();
+        return Program.run(words, Map.of(), Program.Limit.FILE).succeeded();
     }
 
     /**
@@ -222,36 +224,36 @@ final class WalG implements BackupTool {
     @Override
     public void restore(String label, Path data, Path tablespaces, boolean again) {
         if (again) {
-            empty(data);
-            empty(tablespaces);
+            deleteContents(data);
+            deleteContents(tablespaces);
         }
         List<String> words = new ArrayList<>(List.of("backup-fetch", data.toString(), label));
-        Optional<String> places = WalGOutput.places(description(label), data, tablespaces);
+        Optional<String> places = WalGOutput.restoreSpec(description(label), data, tablespaces);
         Path file = tablespaces.resolve(PLACES);
         write(file, places.orElse("{}"));
         if (places.isPresent()) {
             words.addAll(List.of("--restore-spec", file.toString()));
         }
-        good("the restore of " + label, NO_LOGIN, words, Program.Limit.WORK);
+        runOrThrow("the restore of " + label, NO_LOGIN, words, Program.Limit.WORK);
         try {
             Files.delete(file);
         } catch (IOException e) {
-            throw new BackupTrouble("cannot remove " + file + ": " + e.getMessage(), e);
+            throw new BackupException("cannot remove " + file + ": " + e.getMessage(), e);
         }
     }
 
     private static void write(Path file, String text) {
         try {
             Files.writeString(file, text);
-            CopyOwner.take(file);
+            CopyOwner.chown(file);
         } catch (IOException e) {
-            throw new BackupTrouble("cannot write " + file + ": " + e.getMessage(), e);
+            throw new BackupException("cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 
-    private static void empty(Path folder) {
+    private static void deleteContents(Path folder) {
         if (Files.exists(folder)) {
-            Program.Ended ended =
+            Program.Result ended =
                     Program.run(
                             List.of(
                                     "find",
@@ -261,12 +263,12 @@ final class WalG implements BackupTool {
                                     "1",
                                     "!",
                                     "-name",
-                                    CopyPlace.UNPACKING,
+                                    RestoreDirectories.UNPACKING,
                                     "-delete"),
                             Map.of(),
                             Program.Limit.WORK);
-            if (!ended.good()) {
-                throw new BackupTrouble(
+            if (!ended.succeeded()) {
+                throw new BackupException(
                         "cannot empty "
                                 + folder
                                 + ": "
@@ -282,31 +284,31 @@ final class WalG implements BackupTool {
         // server on this host may be using.
         Map<String, String> alone =
                 Map.of("WALG_DOWNLOAD_CONCURRENCY", "1", "WALG_PREFETCH_DIR", data.toString());
-        Program.Ended ended =
+        Program.Result ended =
                 run(alone, List.of("wal-fetch", file, to.toString()), Program.Limit.FILE);
         if (ended.status() == MISSING) {
             return false;
         }
-        if (!ended.good()) {
+        if (!ended.succeeded()) {
             throw trouble("fetching " + file + " from the repository", ended);
         }
         return true;
     }
 
-    private String good(String what, Map<String, String> environment, List<String> words) {
-        return good(what, environment, words, Program.Limit.ANSWER);
+    private String runOrThrow(String what, Map<String, String> environment, List<String> words) {
+        return runOrThrow(what, environment, words, Program.Limit.ANSWER);
     }
 
-    private String good(
+    private String runOrThrow(
             String what, Map<String, String> environment, List<String> words, Program.Limit limit) {
-        Program.Ended ended = run(environment, words, limit);
-        if (!ended.good()) {
+        Program.Result ended = run(environment, words, limit);
+        if (!ended.succeeded()) {
             throw trouble(what, ended);
         }
         return ended.output();
     }
 
-    private Program.Ended run(
+    private Program.Result run(
             Map<String, String> environment, List<String> words, Program.Limit limit) {
         Map<String, String> all = new TreeMap<>(environment);
         // At this level WAL-G prints only results and errors.
@@ -321,13 +323,13 @@ final class WalG implements BackupTool {
         return command;
     }
 
-    private static BackupTrouble trouble(String what, Program.Ended ended) {
+    private static BackupException trouble(String what, Program.Result ended) {
         Matcher error = ERROR.matcher(ended.output());
-        return new BackupTrouble(
+        return new BackupException(
                 what
                         + " failed: "
                         + (error.find()
-                                ? WalGOutput.readable(error.group(1))
+                                ? WalGOutput.readableError(error.group(1))
                                 : "WAL-G exited with status " + ended.status()));
     }
 }

@@ -33,7 +33,7 @@ final class WalGOutput {
     private WalGOutput() {}
 
     /** Returns a WAL-G error as one line, with added advice if the error hides the cause. */
-    static String readable(String error) {
+    static String readableError(String error) {
         String line = error.strip().replaceAll("\\s+", " ") + " (WAL-G)";
         return line.contains(ENDED)
                 ? "PostgreSQL aborted the backup; see its server log for the cause."
@@ -55,7 +55,7 @@ final class WalGOutput {
     /**
      * Returns the database system identifier of each backup in the output of {@code backup-list}.
      */
-    static List<String> systems(String json) {
+    static List<String> systemIdentifiers(String json) {
         List<String> systems = new ArrayList<>();
         json(json).forEach(backup -> systems.add(backup.path("system_identifier").asText()));
         return systems;
@@ -74,7 +74,7 @@ final class WalGOutput {
                 .map(line -> Json.read(line, JsonNode.class))
                 .orElseThrow(
                         () ->
-                                new BackupTrouble(
+                                new BackupException(
                                         "unexpected output from WAL-G: " + printed.strip()));
     }
 
@@ -104,7 +104,7 @@ final class WalGOutput {
     }
 
     /** Returns the repository path of a backup's sentinel file, which describes the backup. */
-    static String description(String label) {
+    static String sentinelPath(String label) {
         return "basebackups_005/" + label + "_backup_stop_sentinel.json";
     }
 
@@ -128,7 +128,7 @@ final class WalGOutput {
      *
      * @param description the content of the backup's sentinel file
      */
-    static Optional<String> places(String description, Path data, Path tablespaces) {
+    static Optional<String> restoreSpec(String description, Path data, Path tablespaces) {
         JsonNode original = json(description).path("Spec");
         if (!(original instanceof ObjectNode places) || places.path("tablespaces").isEmpty()) {
             return Optional.empty();

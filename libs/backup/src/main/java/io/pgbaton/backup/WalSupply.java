@@ -49,7 +49,7 @@ final class WalSupply implements AutoCloseable {
      * @param data the copy's data directory
      */
     WalSupply(Path data, BackupTool tool, ArchivedWal archived) {
-        this.folder = CopyOwner.folder(data.resolve(NAME));
+        this.folder = CopyOwner.createPrivateDirectory(data.resolve(NAME));
         this.data = data;
         this.tool = tool;
         this.archived = archived;
@@ -57,7 +57,7 @@ final class WalSupply implements AutoCloseable {
     }
 
     /** Returns the error that stopped the supply of WAL, or null if there is none. */
-    @Nullable String trouble() {
+    @Nullable String failure() {
         return trouble;
     }
 
@@ -65,7 +65,7 @@ final class WalSupply implements AutoCloseable {
      * Returns a message that names the missing or damaged segment at which the WAL ended, or null
      * if there is none.
      */
-    @Nullable String hole() {
+    @Nullable String gapMessage() {
         return hole;
     }
 
@@ -74,9 +74,9 @@ final class WalSupply implements AutoCloseable {
      * end of the WAL, or null if there is none. PostgreSQL treats a damaged record as the end, and
      * requests no later segments.
      */
-    @Nullable String brokenOff() {
+    @Nullable String gapAtEndOfRecovery() {
         String last = newest;
-        return hole == null && last != null ? archived.brokenAt(last).orElse(null) : hole;
+        return hole == null && last != null ? archived.earlyStopError(last).orElse(null) : hole;
     }
 
     private void serve() {
@@ -85,7 +85,7 @@ final class WalSupply implements AutoCloseable {
                 for (String file : asked()) {
                     answer(file);
                 }
-            } catch (BackupTrouble e) {
+            } catch (BackupException e) {
                 trouble = e.getMessage();
             } catch (IOException | UncheckedIOException e) {
                 trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
@@ -106,12 +106,12 @@ final class WalSupply implements AutoCloseable {
     private void answer(String file) throws IOException {
         Files.delete(folder.resolve(file + ".asked"));
         boolean segment = file.matches("[0-9A-F]{24}");
-        if (segment && (newest == null || archived.follows(file, newest))) {
+        if (segment && (newest == null || archived.isLater(file, newest))) {
             newest = file;
         }
         try {
             if (!tool.fetch(file, data, folder.resolve(file)) && segment) {
-                archived.hole(file).ifPresent(missing -> hole = missing);
+                archived.gapError(file).ifPresent(missing -> hole = missing);
             }
         } catch (DamagedFile e) {
             Files.deleteIfExists(folder.resolve(file));

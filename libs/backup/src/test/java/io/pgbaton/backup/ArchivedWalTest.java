@@ -23,11 +23,11 @@ class ArchivedWalTest {
         ArchivedWal archived = archived(segment(1, 3), segment(1, 4), segment(2, 5), segment(2, 7));
 
         // Then
-        assertThat(archived.hole(segment(2, 6)))
+        assertThat(archived.gapError(segment(2, 6)))
                 .get()
                 .asString()
                 .contains("000000020000000000000006 is missing");
-        assertThat(archived.hole(segment(2, 8))).isEmpty();
+        assertThat(archived.gapError(segment(2, 8))).isEmpty();
     }
 
     /** PostgreSQL first requests each segment on the newest timeline. */
@@ -37,7 +37,7 @@ class ArchivedWalTest {
         ArchivedWal archived = archived(segment(1, 3), segment(1, 4), segment(2, 5));
 
         // Then
-        assertThat(archived.hole(segment(2, 4))).isEmpty();
+        assertThat(archived.gapError(segment(2, 4))).isEmpty();
     }
 
     /** An old primary that restarted may have archived further segments on its timeline. */
@@ -48,7 +48,7 @@ class ArchivedWalTest {
                 archived(segment(1, 4), segment(2, 5), segment(1, 6), segment(1, 7), segment(3, 9));
 
         // Then
-        assertThat(archived.hole(segment(2, 6))).isEmpty();
+        assertThat(archived.gapError(segment(2, 6))).isEmpty();
     }
 
     @Test
@@ -61,7 +61,7 @@ class ArchivedWalTest {
         ArchivedWal archived = archived(last, "000000020000000100000001");
 
         // Then
-        assertThat(archived.hole(next)).isPresent();
+        assertThat(archived.gapError(next)).isPresent();
     }
 
     /** PostgreSQL treats a damaged record as the end of the WAL. */
@@ -71,8 +71,8 @@ class ArchivedWalTest {
         ArchivedWal archived = archived(segment(1, 4), segment(2, 5), segment(2, 6));
 
         // Then
-        assertThat(archived.brokenAt(segment(2, 7))).isEmpty();
-        assertThat(archived.brokenAt(segment(2, 5)))
+        assertThat(archived.earlyStopError(segment(2, 7))).isEmpty();
+        assertThat(archived.earlyStopError(segment(2, 5)))
                 .get()
                 .asString()
                 .startsWith("WAL segment 000000020000000000000005 is damaged");

@@ -19,22 +19,22 @@ class CopySettingsTest {
         // Given
         Files.writeString(folder.resolve("PG_VERSION"), "17\n");
         ServerPrograms programs = ServerPrograms.of(folder);
-        CopyOwner.take(folder);
+        CopyOwner.chown(folder);
         Path data = folder.resolve("data");
-        Program.Ended made =
+        Program.Result made =
                 Program.run(
                         List.of(
                                 programs.path("initdb"),
                                 "--pgdata=" + data,
                                 "--wal-segsize=64",
                                 "--no-sync"));
-        assertThat(made.good()).as(made.output()).isTrue();
+        assertThat(made.succeeded()).as(made.output()).isTrue();
 
         // When
-        new CopySettings(data).recover(null, "current", programs.segmentSize(data));
+        new CopySettings(data).configureRecovery(null, "current", programs.segmentSize(data));
 
         // Then
-        Program.Ended started =
+        Program.Result started =
                 Program.run(
                         List.of(
                                 programs.path("postgres"),
@@ -42,6 +42,6 @@ class CopySettingsTest {
                                 data.toString(),
                                 "-C",
                                 "shared_memory_size"));
-        assertThat(started.good()).as(started.output()).isTrue();
+        assertThat(started.succeeded()).as(started.output()).isTrue();
     }
 }

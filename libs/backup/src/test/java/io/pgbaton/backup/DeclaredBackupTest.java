@@ -7,7 +7,7 @@ import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.spec.OtherSide;
+import io.pgbaton.cluster.spec.UpgradeClusterFile;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
@@ -40,7 +40,7 @@ class DeclaredBackupTest {
         store.commit(
                 null,
                 DeclaredFile.of(store, "orders")
-                        .replacedBy(new StoredSpec(yaml, "ada", Instant.EPOCH), spec));
+                        .changesToReplaceWith(new StoredSpec(yaml, "ada", Instant.EPOCH), spec));
 
         // Then
         String first = store.get(Key.spec("orders")).orElseThrow().value().yaml();
@@ -56,7 +56,7 @@ class DeclaredBackupTest {
         String yaml = WITHOUT + BACKUP.replace("pgbackrest,", "moonbase,");
 
         // When
-        ClusterSpec spec = ClusterSpecReader.stored(yaml);
+        ClusterSpec spec = ClusterSpecReader.readStored(yaml);
 
         // Then
         assertThat(spec.backup()).isNull();
@@ -69,19 +69,19 @@ class DeclaredBackupTest {
         // Given
         MemoryStore store = new MemoryStore();
         MajorUpgrade order =
-                MajorUpgrade.begun(
+                MajorUpgrade.request(
                                 "1",
                                 "ada",
                                 Instant.EPOCH,
                                 17,
                                 18,
-                                new OtherSide(17, 18).file(WITHOUT + BACKUP),
+                                new UpgradeClusterFile(17, 18).file(WITHOUT + BACKUP),
                                 "pg2-18",
                                 "pg1")
-                        .in(MajorUpgrade.State.ASKED, null);
+                        .withState(MajorUpgrade.State.ASKED, null);
         store.commit(
                 null, List.of(Change.put(Key.majorUpgrade("orders"), Optional.empty(), order)));
-        assertThat(DeclaredBackup.left(store, "orders")).isEmpty();
+        assertThat(DeclaredBackup.beforeLastUpgrade(store, "orders")).isEmpty();
 
         // When
         store.commit(
@@ -90,10 +90,10 @@ class DeclaredBackupTest {
                         Change.put(
                                 Key.majorUpgrade("orders"),
                                 store.get(Key.majorUpgrade("orders")),
-                                order.exchanged(WITHOUT + BACKUP, Lsn.ZERO, "moved"))));
+                                order.withSidesSwitched(WITHOUT + BACKUP, Lsn.ZERO, "moved"))));
 
         // Then
-        assertThat(DeclaredBackup.left(store, "orders"))
+        assertThat(DeclaredBackup.beforeLastUpgrade(store, "orders"))
                 .map(left -> left.backup().stanza())
                 .contains("orders");
     }

@@ -107,7 +107,7 @@ class PgBackRestOutputTest {
     }
 
     private static boolean ofPrimary(String backups) {
-        return PgBackRestOutput.ofPrimary(STANZA.formatted(backups, 0, "ok"));
+        return PgBackRestOutput.copiedFromPrimary(STANZA.formatted(backups, 0, "ok"));
     }
 
     @Test
@@ -151,7 +151,7 @@ class PgBackRestOutputTest {
                         () ->
                                 PgBackRestOutput.backups(
                                         STANZA.formatted("", 99, "[FileOpenError] no route")))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining("[FileOpenError] no route");
     }
 

@@ -30,7 +30,7 @@ class PgBackRestSettingsTest {
                 """);
 
         // When / Then
-        assertThat(new PgBackRestSettings(file, Map.of()).oneServer())
+        assertThat(new PgBackRestSettings(file, Map.of()).oneServerOptions())
                 .containsExactly("--reset-db12-port", "--reset-pg2-host", "--reset-pg2-path");
     }
 
@@ -59,7 +59,7 @@ class PgBackRestSettingsTest {
 
         // When
         List<String> words =
-                settings.twoServers(
+                settings.twoServerOptions(
                         "orders", new StandbyServer("pg3", "10.0.0.3", 5433, "/data", "/run"));
 
         // Then
@@ -90,9 +90,9 @@ class PgBackRestSettingsTest {
                         file, Map.of("PGBACKREST_CONFIG_INCLUDE_PATH", more.toString()));
 
         // Then
-        assertThat(settings.words())
+        assertThat(settings.configOptions())
                 .containsExactly("--config=" + file, "--config-include-path=" + more);
-        assertThat(settings.oneServer()).containsExactly("--reset-pg2-host");
+        assertThat(settings.oneServerOptions()).containsExactly("--reset-pg2-host");
     }
 
     @Test

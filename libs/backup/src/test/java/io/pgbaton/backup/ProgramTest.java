@@ -14,8 +14,10 @@ class ProgramTest {
 
     @Test
     void shouldReturnTheExitStatusAndTheOutput() {
-        assertThat(Program.asSelf(List.of("sh", "-c", "echo said; echo wrong >&2; exit 3")))
-                .isEqualTo(new Program.Ended(3, "said\nwrong\n"));
+        assertThat(
+                        Program.runAsCurrentUser(
+                                List.of("sh", "-c", "echo said; echo wrong >&2; exit 3")))
+                .isEqualTo(new Program.Result(3, "said\nwrong\n"));
     }
 
     /** Simulates a program that reads from an unresponsive network share. */
@@ -27,15 +29,15 @@ class ProgramTest {
 
         // When / Then
         assertThatThrownBy(() -> Program.run(List.of("sleep", "infinity"), Map.of(), limit))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageMatching(
                         "sleep (did not respond|was idle) for 0 minutes and was terminated; .*");
     }
 
     @Test
     void shouldTerminateAProgramWithTooMuchOutput() {
-        assertThatThrownBy(() -> Program.asSelf(List.of("cat", "/dev/zero")))
-                .isInstanceOf(BackupTrouble.class)
+        assertThatThrownBy(() -> Program.runAsCurrentUser(List.of("cat", "/dev/zero")))
+                .isInstanceOf(BackupException.class)
                 .hasMessage("cat printed more than 64 MB and was terminated");
     }
 }

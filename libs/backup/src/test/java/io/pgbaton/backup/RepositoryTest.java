@@ -46,7 +46,7 @@ class RepositoryTest {
         assertThat(repository.oldestKept(2)).map(TakenBackup::label).contains("first");
         assertThat(repository.oldestKept(3)).isEmpty();
         assertThat(repository.oldestKept(4)).isEmpty();
-        assertThat(repository.useless())
+        assertThat(repository.unusable())
                 .extracting(TakenBackup::label)
                 .containsExactly("past", "damaged");
     }
@@ -122,7 +122,7 @@ class RepositoryTest {
 
         // Then
         assertThat(repository.usable()).extracting(TakenBackup::label).containsExactly("first");
-        assertThat(repository.hole()).contains(segment(2, 7));
+        assertThat(repository.firstMissingSegment()).contains(segment(2, 7));
     }
 
     @Test
@@ -134,9 +134,9 @@ class RepositoryTest {
         Repository repository = repository(List.of(backup("only", 2, 7, true, true)), segments);
 
         // Then
-        assertThat(repository.worthless()).isTrue();
-        assertThat(repository.hole()).isEmpty();
-        assertThat(repository(List.of(), segments).worthless()).isFalse();
+        assertThat(repository.nothingRestorable()).isTrue();
+        assertThat(repository.firstMissingSegment()).isEmpty();
+        assertThat(repository(List.of(), segments).nothingRestorable()).isFalse();
     }
 
     @Test
@@ -146,8 +146,9 @@ class RepositoryTest {
         ArchivedWal log = ArchivedWal.of(files(COMPLETE), LINE, MEGABYTE);
 
         // When / Then
-        assertThat(new Repository(backups, log, segment(2, 8)).hole()).isEmpty();
-        assertThat(new Repository(backups, log, segment(2, 9)).hole()).contains(segment(2, 9));
+        assertThat(new Repository(backups, log, segment(2, 8)).firstMissingSegment()).isEmpty();
+        assertThat(new Repository(backups, log, segment(2, 9)).firstMissingSegment())
+                .contains(segment(2, 9));
     }
 
     /**
@@ -166,7 +167,7 @@ class RepositoryTest {
         Repository repository = repository(List.of(backup("first", 1, 3, true, true)), segments);
 
         // Then
-        assertThat(repository.hole()).contains(segment(2, 5));
+        assertThat(repository.firstMissingSegment()).contains(segment(2, 5));
     }
 
     @Test
@@ -177,7 +178,7 @@ class RepositoryTest {
                 List.of(backup("first", 1, 3, true, true), backup("last", 2, 7, true, true));
 
         // When / Then
-        assertThat(repository(backups, segments).hole()).isEmpty();
+        assertThat(repository(backups, segments).firstMissingSegment()).isEmpty();
     }
 
     private static Repository repository(List<TakenBackup> backups, List<String> segments) {

@@ -2,8 +2,8 @@ package io.pgbaton.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
@@ -87,7 +87,7 @@ class SpareStandbysTest {
         return SpareStandbys.of(SPEC, topology, behind);
     }
 
-    private static Topology topology(DurabilityRule rule, @Nullable DurabilityRule pending) {
+    private static Topology topology(QuorumRule rule, @Nullable QuorumRule pending) {
         return new Topology(
                 rule.epoch(),
                 "pg1",
@@ -98,7 +98,7 @@ class SpareStandbysTest {
                 "adopted");
     }
 
-    private static DurabilityRule rule(int n, String... voters) {
-        return new DurabilityRule(new Epoch(4), "pg1", new TreeSet<>(List.of(voters)), n);
+    private static QuorumRule rule(int n, String... voters) {
+        return new QuorumRule(new Epoch(4), "pg1", new TreeSet<>(List.of(voters)), n);
     }
 }

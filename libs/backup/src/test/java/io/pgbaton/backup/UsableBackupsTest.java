@@ -46,7 +46,7 @@ class UsableBackupsTest {
     @Test
     void shouldExplainHowToTakeABackup() {
         assertThatThrownBy(() -> UsableBackups.before(List.of(), null))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining("pgbaton backup now");
     }
 
@@ -54,7 +54,7 @@ class UsableBackupsTest {
     void shouldReportTheEarliestPossibleRecoveryTarget() {
         assertThatThrownBy(
                         () -> UsableBackups.before(List.of(backup("a", 0)), NOON.minusSeconds(1)))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining("the oldest backup ended at 2026-12-20T12:00:00Z");
     }
 
@@ -87,7 +87,7 @@ class UsableBackupsTest {
                 .extracting(TakenBackup::label)
                 .containsExactly("a", "b+2", "b+1", "b");
         assertThatThrownBy(() -> UsableBackups.before(List.of(backups.getLast()), null))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessage(
                         "the repository no longer has a full backup of this cluster; take one: pgbaton backup now");
     }

@@ -29,11 +29,13 @@ class WalGOutputTest {
      */
     @Test
     void shouldPointToTheServerLogForTheCause() {
-        assertThat(WalGOutput.readable("expect command_complete,\n  got *pgproto3.ErrorResponse"))
+        assertThat(
+                        WalGOutput.readableError(
+                                "expect command_complete,\n  got *pgproto3.ErrorResponse"))
                 .startsWith(
                         "PostgreSQL aborted the backup; see its server log for the cause. If pages are damaged")
                 .endsWith("expect command_complete, got *pgproto3.ErrorResponse (WAL-G)");
-        assertThat(WalGOutput.readable("no such bucket")).isEqualTo("no such bucket (WAL-G)");
+        assertThat(WalGOutput.readableError("no such bucket")).isEqualTo("no such bucket (WAL-G)");
     }
 
     @Test
@@ -74,7 +76,8 @@ class WalGOutputTest {
         String backup = BACKUP.formatted("000000010000000000000002", "38.929154");
 
         // When
-        var systems = WalGOutput.systems("WARNING: 2026/12/22 unknown key\n" + printed(backup));
+        var systems =
+                WalGOutput.systemIdentifiers("WARNING: 2026/12/22 unknown key\n" + printed(backup));
 
         // Then
         assertThat(systems).containsExactly("7721956905725449184");
@@ -83,7 +86,7 @@ class WalGOutputTest {
     @Test
     void shouldQuoteUnparsableOutputInTheError() {
         assertThatThrownBy(() -> WalGOutput.backups("segmentation fault"))
-                .isInstanceOf(BackupTrouble.class)
+                .isInstanceOf(BackupException.class)
                 .hasMessageContaining("segmentation fault");
     }
 
@@ -122,7 +125,7 @@ class WalGOutputTest {
 
         // When
         String places =
-                WalGOutput.places(description, Path.of("/copy"), Path.of("/copy.tablespaces"))
+                WalGOutput.restoreSpec(description, Path.of("/copy"), Path.of("/copy.tablespaces"))
                         .orElseThrow();
 
         // Then
@@ -138,7 +141,9 @@ class WalGOutputTest {
 
     @Test
     void shouldNeedNoRestoreSpecWithoutTablespaces() {
-        assertThat(WalGOutput.places("{\"LSN\":50331688}", Path.of("/copy"), Path.of("/beside")))
+        assertThat(
+                        WalGOutput.restoreSpec(
+                                "{\"LSN\":50331688}", Path.of("/copy"), Path.of("/beside")))
                 .isEmpty();
     }
 
@@ -150,6 +155,6 @@ class WalGOutputTest {
         "wal-g version devel devel PostgreSQL, false",
     })
     void shouldRecognizeVersionsThatCannotTakeRemoteBackups(String printed, boolean old) {
-        assertThat(WalG.old(printed)).isEqualTo(old);
+        assertThat(WalG.isUnsupportedVersion(printed)).isEqualTo(old);
     }
 }

@@ -36,7 +36,7 @@ class TokenCheck {
 
     private static void check(Token token, RoutingContext request) {
         if (OPEN.contains(request.normalizedPath())
-                || shows(request.request().getHeader("Authorization"), token.current())) {
+                || carriesToken(request.request().getHeader("Authorization"), token.current())) {
             request.next();
             return;
         }
@@ -54,7 +54,7 @@ class TokenCheck {
      * Returns whether an Authorization header carries the token. The comparison takes constant
      * time.
      */
-    static boolean shows(@Nullable String header, String token) {
+    static boolean carriesToken(@Nullable String header, String token) {
         String shown = shown(header);
         return shown != null
                 && MessageDigest.isEqual(

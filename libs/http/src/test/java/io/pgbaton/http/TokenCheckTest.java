@@ -10,21 +10,21 @@ class TokenCheckTest {
 
     @Test
     void shouldAcceptTheTokenFromProgramsAndBrowsers() {
-        assertThat(TokenCheck.shows("Bearer sesame", "sesame")).isTrue();
-        assertThat(TokenCheck.shows("bearer sesame", "sesame")).isTrue();
-        assertThat(TokenCheck.shows(basic("anybody:sesame"), "sesame")).isTrue();
-        assertThat(TokenCheck.shows(basic(":ses:ame"), "ses:ame")).isTrue();
+        assertThat(TokenCheck.carriesToken("Bearer sesame", "sesame")).isTrue();
+        assertThat(TokenCheck.carriesToken("bearer sesame", "sesame")).isTrue();
+        assertThat(TokenCheck.carriesToken(basic("anybody:sesame"), "sesame")).isTrue();
+        assertThat(TokenCheck.carriesToken(basic(":ses:ame"), "ses:ame")).isTrue();
     }
 
     @Test
     void shouldRefuseAllElse() {
-        assertThat(TokenCheck.shows(null, "sesame")).isFalse();
-        assertThat(TokenCheck.shows("", "sesame")).isFalse();
-        assertThat(TokenCheck.shows("sesame", "sesame")).isFalse();
-        assertThat(TokenCheck.shows("Bearer ", "sesame")).isFalse();
-        assertThat(TokenCheck.shows("Bearer sesam", "sesame")).isFalse();
-        assertThat(TokenCheck.shows(basic("sesame:"), "sesame")).isFalse();
-        assertThat(TokenCheck.shows("Basic %%%", "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken(null, "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken("", "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken("sesame", "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken("Bearer ", "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken("Bearer sesam", "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken(basic("sesame:"), "sesame")).isFalse();
+        assertThat(TokenCheck.carriesToken("Basic %%%", "sesame")).isFalse();
     }
 
     private static String basic(String login) {

@@ -9,7 +9,7 @@ import io.pgbaton.cluster.access.ServerAddress;
 public record DatabaseState(String name, String host, int port, boolean paused) {
 
     /** Returns whether new server connections go to the target. */
-    public boolean leadsTo(Target target) {
+    public boolean routesTo(Target target) {
         return host.equals(target.host()) && port == target.port();
     }
 

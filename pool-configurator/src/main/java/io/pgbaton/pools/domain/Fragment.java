@@ -38,7 +38,7 @@ public record Fragment(String cluster, Target target, List<String> databases) {
      * Returns whether the given file content has a higher epoch of the same cluster than this
      * fragment.
      */
-    public boolean isBelow(String text) {
+    public boolean isOlderThan(String text) {
         return header(text)
                 .filter(h -> h.cluster().equals(cluster))
                 .filter(h -> h.epoch().compareTo(target.epoch()) > 0)

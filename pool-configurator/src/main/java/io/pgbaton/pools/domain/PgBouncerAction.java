@@ -21,8 +21,9 @@ public sealed interface PgBouncerAction {
     record Resume(String database) implements PgBouncerAction {}
 
     /** Closes server connections that go to an address other than the target's. */
-    record Cut(String database, List<ServerConnection> servers) implements PgBouncerAction {
-        public Cut {
+    record KillConnections(String database, List<ServerConnection> servers)
+            implements PgBouncerAction {
+        public KillConnections {
             servers = List.copyOf(servers);
         }
     }

@@ -99,7 +99,7 @@ public record PgBouncerPlan(
             return actions;
         }
         if (!queue) {
-            cuts(look, actions);
+            addKills(look, actions);
         }
         return actions;
     }
@@ -120,7 +120,7 @@ public record PgBouncerPlan(
             if (database == null) {
                 found.add(name + " missing");
             } else {
-                if (!database.leadsTo(target)) {
+                if (!database.routesTo(target)) {
                     found.add(name + " routes to " + database.endpoint());
                 }
                 if (database.paused() != queue && !byHand.contains(name)) {
@@ -142,7 +142,7 @@ public record PgBouncerPlan(
     private boolean led(PgBouncerSnapshot look) {
         return databases.stream()
                 .map(name -> look.databases().get(name))
-                .allMatch(database -> database != null && database.leadsTo(target));
+                .allMatch(database -> database != null && database.routesTo(target));
     }
 
     private void pauses(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
@@ -169,7 +169,7 @@ public record PgBouncerPlan(
      * connections to the old address. This way no client is disconnected merely because PgBouncer
      * resolves a host name differently than the configurator.
      */
-    private void cuts(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
+    private void addKills(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
         if (look.targetAddresses().isEmpty()) {
             return;
         }
@@ -181,7 +181,7 @@ public record PgBouncerPlan(
                             .filter(s -> s.inUse() && s.closing())
                             .toList();
             if (!strays.isEmpty()) {
-                actions.add(new PgBouncerAction.Cut(name, strays));
+                actions.add(new PgBouncerAction.KillConnections(name, strays));
             }
         }
     }

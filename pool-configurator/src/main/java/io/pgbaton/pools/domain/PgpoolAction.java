@@ -10,7 +10,7 @@ public sealed interface PgpoolAction {
      * Makes a backend pgpool's primary. pgpool closes all sessions, and uses no other backend until
      * that is attached again.
      */
-    record Lead(int backend) implements PgpoolAction {}
+    record SetPrimary(int backend) implements PgpoolAction {}
 
     /** Sends no command, and reports the reason. */
     record Refuse(String reason) implements PgpoolAction {}

@@ -27,8 +27,8 @@ public record PgpoolPlan(Target target, int timeline) {
     }
 
     /** Returns the next command that is needed to make the target pgpool's primary. */
-    public PgpoolAction lead(List<PgpoolBackend> backends) {
-        Optional<PgpoolBackend> wanted = preferred(backends, target.node());
+    public PgpoolAction nextCommand(List<PgpoolBackend> backends) {
+        Optional<PgpoolBackend> wanted = preferredBackend(backends, target.node());
         if (wanted.isEmpty()) {
             return new PgpoolAction.Refuse(
                     "pgpool.conf has no backend "
@@ -38,7 +38,9 @@ public record PgpoolPlan(Target target, int timeline) {
                             + "); add it with the host and port from the cluster file, and reload pgpool");
         }
         int id = wanted.get().id();
-        return wanted.get().attached() ? new PgpoolAction.Lead(id) : new PgpoolAction.Attach(id);
+        return wanted.get().attached()
+                ? new PgpoolAction.SetPrimary(id)
+                : new PgpoolAction.Attach(id);
     }
 
     /**
@@ -47,10 +49,11 @@ public record PgpoolPlan(Target target, int timeline) {
      *
      * @param returning the standbys that may be reattached
      */
-    public List<PgpoolBackend> complete(List<PgpoolBackend> backends, Set<String> returning) {
+    public List<PgpoolBackend> backendsToAttach(
+            List<PgpoolBackend> backends, Set<String> returning) {
         return returning.stream()
                 .sorted()
-                .flatMap(node -> preferred(backends, node).stream())
+                .flatMap(node -> preferredBackend(backends, node).stream())
                 .filter(backend -> !backend.attached())
                 .toList();
     }
@@ -58,7 +61,8 @@ public record PgpoolPlan(Target target, int timeline) {
     /**
      * Returns a node's backend. If the node is configured twice, an attached backend is preferred.
      */
-    private static Optional<PgpoolBackend> preferred(List<PgpoolBackend> backends, String node) {
+    private static Optional<PgpoolBackend> preferredBackend(
+            List<PgpoolBackend> backends, String node) {
         List<PgpoolBackend> same = backends.stream().filter(b -> b.node().equals(node)).toList();
         return same.stream()
                 .filter(PgpoolBackend::attached)

@@ -43,7 +43,7 @@ public record PoolDeclaration(
                 spec.node(topology.primary())
                         .map(n -> new Target(topology.epoch(), n.name(), n.host(), n.port()))
                         .orElse(null);
-        if (journal != null && journal.moves(topology)) {
+        if (journal != null && journal.blocksClients(topology)) {
             boolean planned = journal.kind() == Journal.Kind.SWITCHOVER;
             return new PoolDeclaration(
                     target,
@@ -62,7 +62,7 @@ public record PoolDeclaration(
     }
 
     /** Returns this declaration with the condition that identifies its primary. */
-    public PoolDeclaration checkedBy(PrimaryCheck check) {
+    public PoolDeclaration withIdentityCheck(PrimaryCheck check) {
         return new PoolDeclaration(
                 target == null ? null : target.checkedBy(check), pauseReason, timeline);
     }
@@ -83,7 +83,7 @@ public record PoolDeclaration(
      *
      * @param led the epoch that has been applied to the pool behind
      */
-    public PoolDeclaration behind(Epoch led) {
+    public PoolDeclaration waitingFor(Epoch led) {
         if (led.equals(Epoch.NONE)) {
             return NONE;
         }

@@ -87,12 +87,12 @@ public sealed interface PoolState {
     /**
      * Returns the state that follows once the pool's routing and include file have been verified.
      */
-    default PoolState settled() {
+    default PoolState afterVerification() {
         return this instanceof Turning turning ? new Serving(turning.epoch) : this;
     }
 
     /** Returns whether this state has a transition for the given stimulus. */
-    default boolean answers(Stimulus stimulus) {
+    default boolean hasTransitionFor(Stimulus stimulus) {
         return PoolTransitions.TABLE.stream()
                 .anyMatch(t -> t.from() == getClass() && t.on() == stimulus);
     }

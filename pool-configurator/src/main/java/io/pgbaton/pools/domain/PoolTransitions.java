@@ -114,7 +114,7 @@ public final class PoolTransitions {
             Duration bound) {
         Target target = declaration.target();
         PauseReason reason = declaration.pauseReason();
-        if (target == null || !state.answers(stimulus)) {
+        if (target == null || !state.hasTransitionFor(stimulus)) {
             return state;
         }
         return switch (stimulus) {
@@ -136,7 +136,7 @@ public final class PoolTransitions {
                 switch (reason) {
                     case PauseReason.Recovering r -> Instant.MAX;
                     case PauseReason.Following f -> Instant.MAX;
-                    case PauseReason.Suspected s -> end(state, s, now, bound);
+                    case PauseReason.Suspected s -> pauseDeadline(state, s, now, bound);
                 };
         Instant since = state instanceof Paused p ? p.since() : now;
         return new Paused(state.served(), reason, since, until);
@@ -147,7 +147,7 @@ public final class PoolTransitions {
      * started counts from when the suspicion was raised, so that a restart does not extend the
      * pause.
      */
-    private static Instant end(
+    private static Instant pauseDeadline(
             PoolState state, PauseReason.Suspected suspected, Instant now, Duration bound) {
         Instant latest = now.plus(bound);
         Instant since = suspected.since().plus(bound);

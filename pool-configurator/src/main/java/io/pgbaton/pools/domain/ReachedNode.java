@@ -19,7 +19,7 @@ public record ReachedNode(
     }
 
     /** Returns a description of the node, for use in events. */
-    public String told() {
+    public String describe() {
         return recovering
                 ? "a standby"
                 : (identified ? "a" : "an unidentified") + " primary on timeline " + timeline;

@@ -34,13 +34,13 @@ public interface Console extends AutoCloseable {
      * Returns whether the latest pause of each given database has completed: its clients are
      * queued, and no transaction is running.
      */
-    boolean quiet(List<String> databases);
+    boolean isDrained(List<String> databases);
 
     /**
      * Returns whether an operator has paused or suspended all of PgBouncer. Individual databases
      * then cannot be paused, and do not need to be.
      */
-    boolean heldAsAWhole() throws ConsoleFailure;
+    boolean isGloballyPaused() throws ConsoleFailure;
 
     /**
      * Makes PgBouncer reload its configuration files. The caller must check whether the new
@@ -52,13 +52,13 @@ public interface Console extends AutoCloseable {
     void resume(String database) throws ConsoleFailure;
 
     /** Closes the given server connections, and disconnects the clients that use them. */
-    void cut(String database, List<ServerConnection> servers) throws ConsoleFailure;
+    void killConnections(String database, List<ServerConnection> servers) throws ConsoleFailure;
 
     /**
      * Keeps console connections open in the background, so that the next pause does not have to
      * connect. Returns immediately.
      */
-    void warm(List<String> databases);
+    void keepConnected(List<String> databases);
 
     @Override
     void close();

@@ -11,7 +11,7 @@ public interface FragmentFile extends AutoCloseable {
 
     /**
      * Replaces the file atomically: a reader sees either the old or the new content, even after a
-     * crash. Until {@link #harden} is called, a crash may undo the replacement.
+     * crash. Until {@link #syncDirectory} is called, a crash may undo the replacement.
      *
      * @return false if the file already has a higher epoch and was left unchanged (I7); no other
      *     configurator can write between that check and the rename
@@ -19,7 +19,7 @@ public interface FragmentFile extends AutoCloseable {
     boolean replace(Fragment fragment) throws IOException;
 
     /** Makes the last replacement durable, so that it survives a crash. */
-    void harden() throws IOException;
+    void syncDirectory() throws IOException;
 
     /** Deletes the temporary file that an unfinished {@link #replace} may have left. */
     @Override

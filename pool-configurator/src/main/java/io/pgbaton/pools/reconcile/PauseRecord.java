@@ -12,5 +12,5 @@ public interface PauseRecord {
      * @throws io.pgbaton.cluster.store.StoreUnavailable if it is unknown whether the record was
      *     written
      */
-    void paused(Epoch epoch);
+    void recordPaused(Epoch epoch);
 }

@@ -35,10 +35,10 @@ final class PgBouncerReconciler implements PoolReconciler {
     private final PoolIdentity identity;
     private final PoolAccess.OfPgBouncer pgbouncer;
     private final PoolReporter reporter;
-    private final LastLook last;
+    private final LastCheck last;
     private final Runnable paused;
-    private final PausesByHand byHand;
-    private final WelcomeReset welcome;
+    private final ManualPauses byHand;
+    private final LoginParameterReset welcome;
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
 
@@ -58,15 +58,15 @@ final class PgBouncerReconciler implements PoolReconciler {
             PoolAccess.OfPgBouncer pgbouncer,
             InstantSource clock,
             PoolReporter reporter,
-            LastLook last,
+            LastCheck last,
             Runnable paused) {
         this.identity = identity;
         this.pgbouncer = pgbouncer;
         this.reporter = reporter;
         this.last = last;
         this.paused = paused;
-        this.welcome = new WelcomeReset(clock);
-        this.byHand = new PausesByHand(pgbouncer.maintenance(), clock);
+        this.welcome = new LoginParameterReset(clock);
+        this.byHand = new ManualPauses(pgbouncer.maintenance(), clock);
     }
 
     @Override
@@ -79,11 +79,11 @@ final class PgBouncerReconciler implements PoolReconciler {
             throws ConsoleFailure, IOException {
         Target target = declaration.target();
         if (target == null) {
-            return Outcome.OVERTAKEN;
+            return Outcome.RESTART;
         }
         List<String> databases = identity.spec().databases();
         if (queue) {
-            byHand.queueing();
+            byHand.recordConfiguratorPause();
         }
         PgBouncerPlan plan =
                 new PgBouncerPlan(identity.cluster(), target, databases, queue, byHand.names());
@@ -95,12 +95,13 @@ final class PgBouncerReconciler implements PoolReconciler {
         for (int i = 0; i < LOOKS; i++) {
             boolean asItWas = i == 0 && plan.equals(verified);
             PgBouncerSnapshot look = look();
-            byHand.stillPaused(paused(look));
+            byHand.retainPaused(paused(look));
             List<PgBouncerAction> actions = plan(plan, seen, look);
-            if (queue && onlyUnpaused(actions) && pgbouncer.console().heldAsAWhole()) {
+            if (queue && onlyUnpaused(actions) && pgbouncer.console().isGloballyPaused()) {
                 return verified(plan);
             }
-            Outcome left = asItWas && onlyPaused(actions) ? left(plan, look) : null;
+            Outcome left =
+                    asItWas && onlyPaused(actions) ? handleUnexplainedPause(plan, look) : null;
             if (left != null) {
                 return left;
             }
@@ -110,16 +111,16 @@ final class PgBouncerReconciler implements PoolReconciler {
                         d -> reporter.drifted(plan.target().epoch(), plan.expectation(), d));
             }
             if (actions.isEmpty()) {
-                loadCheck(target);
+                reloadIfCheckNotLoaded(target);
                 if (!queue && target.check() != null) {
                     resetWelcome(databases);
                 }
-                byHand.calm();
+                byHand.clearPending();
                 return verified(plan);
             }
             if (actions.getFirst() instanceof PgBouncerAction.Refuse refusal) {
                 last.settled(false);
-                reporter.failed(target.epoch(), refusal.reason());
+                reporter.reportFailure(target.epoch(), refusal.reason());
                 return Outcome.REFUSED;
             }
             last.settled(false);
@@ -130,10 +131,10 @@ final class PgBouncerReconciler implements PoolReconciler {
                 }
             }
             if (overtaken.getAsBoolean()) {
-                return Outcome.OVERTAKEN;
+                return Outcome.RESTART;
             }
         }
-        throw new ConsoleFailure(stubborn(plan), null);
+        throw new ConsoleFailure(notAppliedMessage(plan), null);
     }
 
     /**
@@ -141,7 +142,7 @@ final class PgBouncerReconciler implements PoolReconciler {
      * not show {@code connect_query}, and a configurator that wrote the include file may have
      * stopped before reloading.
      */
-    private void loadCheck(Target target) throws ConsoleFailure {
+    private void reloadIfCheckNotLoaded(Target target) throws ConsoleFailure {
         if (!Objects.equals(loaded, target.check())) {
             pgbouncer.console().reload();
             loaded = target.check();
@@ -149,7 +150,8 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     private void resetWelcome(List<String> databases) throws ConsoleFailure {
-        for (String database : welcome.due(databases, pgbouncer.console().pools())) {
+        for (String database :
+                welcome.databasesToReconnect(databases, pgbouncer.console().pools())) {
             LOG.infof(
                     "sending RECONNECT to clear the parameters of failed server logins %s database=%s",
                     identity, database);
@@ -158,17 +160,17 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     @Override
-    public boolean quiet() {
-        return pgbouncer.console().quiet(identity.spec().databases());
+    public boolean isDrained() {
+        return pgbouncer.console().isDrained(identity.spec().databases());
     }
 
     @Override
     public void keepReady() {
-        pgbouncer.console().warm(identity.spec().databases());
+        pgbouncer.console().keepConnected(identity.spec().databases());
     }
 
     @Override
-    public void letGo() {
+    public void resumeClients() {
         for (String database : last.databases().keySet()) {
             try {
                 if (identity.spec().databases().contains(database)
@@ -206,14 +208,14 @@ final class PgBouncerReconciler implements PoolReconciler {
      * Handles databases that are paused for no known reason. Returns the outcome of the run, or
      * null if the databases should be resumed.
      */
-    private @Nullable Outcome left(PgBouncerPlan plan, PgBouncerSnapshot look)
+    private @Nullable Outcome handleUnexplainedPause(PgBouncerPlan plan, PgBouncerSnapshot look)
             throws ConsoleFailure {
-        return switch (byHand.judge(paused(look))) {
-            case DOUBTFUL -> Outcome.DOUBTED;
+        return switch (byHand.classify(paused(look))) {
+            case DOUBTFUL -> Outcome.RECHECK;
             case BY_HAND -> {
                 String found = "paused by an operator, and left paused: " + byHand.names();
                 reporter.drifted(plan.target().epoch(), plan.expectation(), found);
-                yield Outcome.OVERTAKEN;
+                yield Outcome.RESTART;
             }
             case LEFT_BEHIND -> null;
         };
@@ -244,7 +246,7 @@ final class PgBouncerReconciler implements PoolReconciler {
     private PgBouncerSnapshot look() throws ConsoleFailure, IOException {
         String text = pgbouncer.fragment().read();
         Map<String, DatabaseState> found = pgbouncer.console().databases();
-        last.saw(found);
+        last.recordResponse(found);
         return new PgBouncerSnapshot(text, found, List.of(), Set.of());
     }
 
@@ -253,7 +255,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         last.settled(true);
         if (unhardened) {
             unhardened = false;
-            reporter.later(this::harden);
+            reporter.runLater(this::harden);
         }
         return Outcome.SETTLED;
     }
@@ -267,11 +269,11 @@ final class PgBouncerReconciler implements PoolReconciler {
                     unhardened |= pgbouncer.fragment().replace(write.fragment());
             case PgBouncerAction.Reload reload -> pgbouncer.console().reload();
             case PgBouncerAction.Resume resume -> pgbouncer.console().resume(resume.database());
-            case PgBouncerAction.Cut cut -> {
+            case PgBouncerAction.KillConnections cut -> {
                 LOG.infof(
                         "closing connections to a server that is no longer the target %s connections=%s",
                         identity, cut.servers());
-                pgbouncer.console().cut(cut.database(), cut.servers());
+                pgbouncer.console().killConnections(cut.database(), cut.servers());
             }
             case PgBouncerAction.Refuse refuse -> throw new IllegalStateException(refuse.reason());
         }
@@ -279,7 +281,7 @@ final class PgBouncerReconciler implements PoolReconciler {
 
     private void harden() {
         try {
-            pgbouncer.fragment().harden();
+            pgbouncer.fragment().syncDirectory();
         } catch (IOException e) {
             LOG.warnf(
                     "cannot sync the include file to disk, so a crash may undo its last change %s reason=%s",
@@ -287,7 +289,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         }
     }
 
-    private String stubborn(PgBouncerPlan plan) {
+    private String notAppliedMessage(PgBouncerPlan plan) {
         return "PgBouncer did not apply the configuration: expected "
                 + plan.expectation()
                 + "; found "

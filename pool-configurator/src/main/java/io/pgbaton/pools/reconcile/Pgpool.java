@@ -20,7 +20,7 @@ public interface Pgpool {
      * Connects to the target's address directly, and returns whether the server there is the
      * identified primary; empty if no session can be opened.
      */
-    Optional<Boolean> identifies(Target target);
+    Optional<Boolean> verifyPrimary(Target target);
 
     /**
      * Returns whether pgpool reports the target as its primary. This is used when no session can be
@@ -45,14 +45,15 @@ public interface Pgpool {
      * @param backends the backends that pgpool last reported
      * @param well the nodes that stream from the primary
      */
-    Set<String> takenOut(List<PgpoolBackend> backends, Set<String> well) throws ConsoleFailure;
+    Set<String> manuallyDetached(List<PgpoolBackend> backends, Set<String> well)
+            throws ConsoleFailure;
 
     /**
      * Returns whether this pgpool has a watchdog whose leader is another member. Such a pgpool
      * forwards commands to the leader and adopts the result. Must be called after {@link
      * #backends}.
      */
-    boolean follows() throws ConsoleFailure;
+    boolean isWatchdogStandby() throws ConsoleFailure;
 
     /** Attaches a backend. Returns before the command has taken effect. */
     void attach(int backend) throws ConsoleFailure;
@@ -64,5 +65,5 @@ public interface Pgpool {
      * Makes a backend pgpool's primary and detaches all others. Returns before the command has
      * taken effect.
      */
-    void lead(int backend) throws ConsoleFailure;
+    void setPrimary(int backend) throws ConsoleFailure;
 }

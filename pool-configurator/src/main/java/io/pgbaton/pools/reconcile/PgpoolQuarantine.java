@@ -33,7 +33,7 @@ final class PgpoolQuarantine {
             return false;
         }
         boolean foreign =
-                pgpool.identifies(target)
+                pgpool.verifyPrimary(target)
                         .map(identified -> !identified)
                         .orElse(target.equals(quarantined));
         quarantined = foreign ? target : null;

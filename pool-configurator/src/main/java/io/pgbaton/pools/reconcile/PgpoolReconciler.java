@@ -5,7 +5,7 @@ import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.pools.domain.DatabaseState;
 import io.pgbaton.pools.domain.PgpoolAction;
 import io.pgbaton.pools.domain.PgpoolBackend;
-import io.pgbaton.pools.domain.PgpoolOrder;
+import io.pgbaton.pools.domain.PgpoolCommandRetry;
 import io.pgbaton.pools.domain.PgpoolPlan;
 import io.pgbaton.pools.domain.PoolDeclaration;
 import io.pgbaton.pools.domain.ReachedNode;
@@ -49,11 +49,11 @@ final class PgpoolReconciler implements PoolReconciler {
     private final PoolAccess.OfPgpool access;
     private final InstantSource clock;
     private final PoolReporter reporter;
-    private final LastLook last;
+    private final LastCheck last;
     private final PgpoolStandbys standbys;
     private final PgpoolQuarantine quarantine;
     private @Nullable Target served;
-    private @Nullable PgpoolOrder order;
+    private @Nullable PgpoolCommandRetry order;
     private @Nullable LeftToLeader left;
     private @Nullable Instant troubledSince;
 
@@ -62,7 +62,7 @@ final class PgpoolReconciler implements PoolReconciler {
             PoolAccess.OfPgpool access,
             InstantSource clock,
             PoolReporter reporter,
-            LastLook last) {
+            LastCheck last) {
         this.identity = identity;
         this.access = access;
         this.clock = clock;
@@ -81,11 +81,11 @@ final class PgpoolReconciler implements PoolReconciler {
             BooleanSupplier overtaken) {
         Target target = declaration.target();
         if (target == null) {
-            return Outcome.OVERTAKEN;
+            return Outcome.RESTART;
         }
         if (seen.compareTo(target.epoch()) > 0) {
             last.settled(false);
-            reporter.failed(
+            reporter.reportFailure(
                     target.epoch(),
                     "epoch "
                             + target.epoch()
@@ -95,32 +95,36 @@ final class PgpoolReconciler implements PoolReconciler {
             return Outcome.REFUSED;
         }
         PgpoolPlan plan = new PgpoolPlan(target, declaration.timeline());
-        boolean told = (order != null && order.target().equals(target)) || underWay(target);
+        boolean told =
+                (order != null && order.target().equals(target)) || hasPendingCommand(target);
         if (served != null && !served.node().equals(target.node()) && !told) {
             // Send the command first, because a test session might wait for the old primary's dead
             // host.
-            order(plan);
+            sendCommand(plan);
         }
         try {
             ReachedNode reached = access.pgpool().reached(target);
-            if (!reached.identified() && !underWay(target) && quarantine.enforce(target)) {
+            if (!reached.identified() && !hasPendingCommand(target) && quarantine.enforce(target)) {
                 return quarantined(target);
             }
             return plan.fulfilledBy(reached)
-                    ? there(plan, reached.streaming(), null)
-                    : astray(
+                    ? onRouted(plan, reached.streaming(), null)
+                    : onMisrouted(
                             plan,
-                            reached.told(),
-                            "pgpool routes to " + reached.told() + " instead of " + target.node());
+                            reached.describe(),
+                            "pgpool routes to "
+                                    + reached.describe()
+                                    + " instead of "
+                                    + target.node());
         } catch (ConsoleFailure e) {
-            return unseen(plan, String.valueOf(e.getMessage()));
+            return onNoSession(plan, String.valueOf(e.getMessage()));
         }
     }
 
     private Outcome quarantined(Target target) {
-        last.saw(Map.of());
+        last.recordResponse(Map.of());
         last.settled(false);
-        reporter.failed(
+        reporter.reportFailure(
                 target.epoch(),
                 "the server at %s is not identified as %s, so its backend is detached; correct the address or its DNS record"
                         .formatted(target.endpoint(), target.node()));
@@ -131,9 +135,9 @@ final class PgpoolReconciler implements PoolReconciler {
      * Handles a failed test session by relying on pgpool's own report, because clients may work
      * even if the configurator cannot log in.
      */
-    private Outcome unseen(PgpoolPlan plan, String reason) {
+    private Outcome onNoSession(PgpoolPlan plan, String reason) {
         Target target = plan.target();
-        if (underWay(target)) {
+        if (hasPendingCommand(target)) {
             return Outcome.UNDERWAY;
         }
         try {
@@ -141,10 +145,10 @@ final class PgpoolReconciler implements PoolReconciler {
                 return quarantined(target);
             }
             return access.pgpool().writesTo(target)
-                    ? there(plan, standbysOf(target), reason)
-                    : astray(plan, "no confirmed primary", reason);
+                    ? onRouted(plan, standbysOf(target), reason)
+                    : onMisrouted(plan, "no confirmed primary", reason);
         } catch (ConsoleFailure e) {
-            return troubled(plan, reason + "; " + e.getMessage());
+            return onProblem(plan, reason + "; " + e.getMessage());
         }
     }
 
@@ -163,99 +167,102 @@ final class PgpoolReconciler implements PoolReconciler {
      *
      * @param trouble a problem that remains despite the correct routing, or null if there is none
      */
-    private Outcome there(PgpoolPlan plan, Set<String> streaming, @Nullable String trouble) {
+    private Outcome onRouted(PgpoolPlan plan, Set<String> streaming, @Nullable String trouble) {
         Target target = plan.target();
         boolean first = !target.equals(served);
         served = target;
         order = null;
         left = null;
-        last.saw(databases(target));
+        last.recordResponse(databases(target));
         last.settled(true);
         if (first) {
             troubledSince = null;
             return Outcome.SETTLED;
         }
         try {
-            complete(plan, streaming);
+            reattachStandbys(plan, streaming);
         } catch (ConsoleFailure e) {
-            return troubled(plan, String.valueOf(e.getMessage()));
+            return onProblem(plan, String.valueOf(e.getMessage()));
         } catch (StoreUnavailable e) {
             LOG.debugf(
                     "not reattaching standbys because etcd is unavailable %s reason=%s",
                     identity, e.getMessage());
         }
         if (trouble != null) {
-            return troubled(plan, trouble);
+            return onProblem(plan, trouble);
         }
         troubledSince = null;
         return Outcome.SETTLED;
     }
 
-    private void complete(PgpoolPlan plan, Set<String> streaming) throws ConsoleFailure {
+    private void reattachStandbys(PgpoolPlan plan, Set<String> streaming) throws ConsoleFailure {
         List<PgpoolBackend> backends = access.pgpool().backends();
         String primary = plan.target().node();
-        Set<String> returning = standbys.returning(backends, primary, streaming);
-        for (PgpoolBackend standby : plan.complete(backends, returning)) {
-            if (access.pgpool().follows() || !access.claim().mine(plan.target().epoch())) {
+        Set<String> returning = standbys.reattachable(backends, primary, streaming);
+        for (PgpoolBackend standby : plan.backendsToAttach(backends, returning)) {
+            if (access.pgpool().isWatchdogStandby()
+                    || !access.claim().tryClaim(plan.target().epoch())) {
                 return;
             }
             perform(new PgpoolAction.Attach(standby.id()));
-            standbys.returned(standby.node());
+            standbys.reattached(standby.node());
         }
     }
 
-    private Outcome astray(PgpoolPlan plan, String found, String reason) {
+    private Outcome onMisrouted(PgpoolPlan plan, String found, String reason) {
         Target target = plan.target();
         if (last.settled() && target.equals(served)) {
             reporter.drifted(target.epoch(), target.endpoint(), found);
         }
-        last.saw(Map.of());
+        last.recordResponse(Map.of());
         last.settled(false);
-        String obstacle = underWay(target) ? null : order(plan);
-        return underWay(target)
+        String obstacle = hasPendingCommand(target) ? null : sendCommand(plan);
+        return hasPendingCommand(target)
                 ? Outcome.UNDERWAY
-                : troubled(plan, obstacle == null ? reason : reason + "; " + obstacle);
+                : onProblem(plan, obstacle == null ? reason : reason + "; " + obstacle);
     }
 
     /**
      * Returns whether a command for the target may still take effect, either this configurator's
      * own or one expected from the configurator of the watchdog's leader.
      */
-    private boolean underWay(Target target) {
+    private boolean hasPendingCommand(Target target) {
         if (left != null
                 && left.target().equals(target)
                 && clock.instant().isBefore(left.until())) {
             return true;
         }
         return order != null
-                && order.action() instanceof PgpoolAction.Lead
-                && order.underWay(target, clock.instant());
+                && order.action() instanceof PgpoolAction.SetPrimary
+                && order.mayStillTakeEffect(target, clock.instant());
     }
 
     /**
      * Sends the next command that routes pgpool to the target, unless another configurator is
      * responsible. Returns the problem that prevented the command, or null if there was none.
      */
-    private @Nullable String order(PgpoolPlan plan) {
+    private @Nullable String sendCommand(PgpoolPlan plan) {
         Target target = plan.target();
         try {
             List<PgpoolBackend> backends = access.pgpool().backends();
-            PgpoolAction action = plan.lead(backends);
+            PgpoolAction action = plan.nextCommand(backends);
             if (action instanceof PgpoolAction.Refuse refuse) {
                 return refuse.reason();
             }
-            if ((left == null || !left.target().equals(target)) && access.pgpool().follows()) {
-                left = new LeftToLeader(target, clock.instant().plus(PgpoolOrder.PATIENCE));
+            if ((left == null || !left.target().equals(target))
+                    && access.pgpool().isWatchdogStandby()) {
+                left = new LeftToLeader(target, clock.instant().plus(PgpoolCommandRetry.PATIENCE));
                 return null;
             }
-            PgpoolOrder next = PgpoolOrder.next(order, target, action, clock.instant());
-            if (next == null || !access.claim().mine(target.epoch())) {
+            PgpoolCommandRetry next =
+                    PgpoolCommandRetry.next(order, target, action, clock.instant());
+            if (next == null || !access.claim().tryClaim(target.epoch())) {
                 return null;
             }
             if (next.times() > 1 && access.pgpool().writesTo(target)) {
                 return "pgpool reports that its primary is " + target.node();
             }
-            note(backends, target);
+            recordManualDetaches(backends, target);
             order = next;
             perform(action);
             return null;
@@ -268,9 +275,9 @@ final class PgpoolReconciler implements PoolReconciler {
      * Records which standbys an operator has detached. This must precede a command that changes the
      * primary, which detaches all standbys and makes a manual detach unrecognizable.
      */
-    private void note(List<PgpoolBackend> backends, Target target) {
+    private void recordManualDetaches(List<PgpoolBackend> backends, Target target) {
         try {
-            standbys.returning(backends, target.node());
+            standbys.reattachable(backends, target.node());
         } catch (ConsoleFailure | StoreUnavailable e) {
             LOG.warnf(
                     "cannot record the manually detached standbys, so they may be reattached %s reason=%s",
@@ -282,7 +289,7 @@ final class PgpoolReconciler implements PoolReconciler {
         LOG.infof("sending a PCP command to pgpool %s action=%s", identity, action);
         switch (action) {
             case PgpoolAction.Attach attach -> access.pgpool().attach(attach.backend());
-            case PgpoolAction.Lead lead -> access.pgpool().lead(lead.backend());
+            case PgpoolAction.SetPrimary lead -> access.pgpool().setPrimary(lead.backend());
             case PgpoolAction.Refuse refuse -> throw new IllegalStateException(refuse.reason());
         }
     }
@@ -291,18 +298,18 @@ final class PgpoolReconciler implements PoolReconciler {
      * Reports a problem once it has persisted. Clients that reach the target are still served,
      * whatever else is wrong.
      */
-    private Outcome troubled(PgpoolPlan plan, String reason) {
+    private Outcome onProblem(PgpoolPlan plan, String reason) {
         Instant now = clock.instant();
         if (troubledSince == null) {
             troubledSince = now;
         }
-        boolean lasting = !now.isBefore(troubledSince.plus(PgpoolOrder.PATIENCE));
+        boolean lasting = !now.isBefore(troubledSince.plus(PgpoolCommandRetry.PATIENCE));
         if (lasting) {
             last.settled(false);
-            reporter.failed(plan.target().epoch(), reason);
+            reporter.reportFailure(plan.target().epoch(), reason);
         }
         LOG.debugf("pgpool check failed %s reason=%s", identity, reason);
-        return lasting && plan.target().equals(served) ? Outcome.REFUSED : Outcome.DOUBTED;
+        return lasting && plan.target().equals(served) ? Outcome.REFUSED : Outcome.RECHECK;
     }
 
     private Map<String, DatabaseState> databases(Target target) {

@@ -2,8 +2,8 @@ package io.pgbaton.pools.reconcile;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.pgbaton.pools.domain.Comebacks;
 import io.pgbaton.pools.domain.PgpoolBackend;
+import io.pgbaton.pools.domain.ReattachBackoff;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * Decides which standbys may be reattached to a pgpool-II. A standby that an operator detached
  * stays detached until an operator attaches it. One that pgpool itself detaches is retried at
- * increasing intervals ({@link Comebacks}).
+ * increasing intervals ({@link ReattachBackoff}).
  *
  * <p>A manual detach can be distinguished from an automatic one only until pgpool is given another
  * primary. pgpool is therefore queried as soon as a node is detached, before each change of the
@@ -21,14 +21,14 @@ import java.util.Set;
 final class PgpoolStandbys {
 
     private final Pgpool pgpool;
-    private final Maintenance maintenance;
+    private final ManualChanges maintenance;
     private final InstantSource clock;
     private final Set<String> judged = new HashSet<>();
-    private Comebacks comebacks = Comebacks.NONE;
+    private ReattachBackoff comebacks = ReattachBackoff.NONE;
     private Set<String> streaming = Set.of();
     private boolean noneKept;
 
-    PgpoolStandbys(Pgpool pgpool, Maintenance maintenance, InstantSource clock) {
+    PgpoolStandbys(Pgpool pgpool, ManualChanges maintenance, InstantSource clock) {
         this.pgpool = pgpool;
         this.maintenance = maintenance;
         this.clock = clock;
@@ -42,17 +42,17 @@ final class PgpoolStandbys {
      * @throws io.pgbaton.cluster.store.StoreUnavailable if it is unknown which standbys must stay
      *     detached
      */
-    Set<String> returning(List<PgpoolBackend> backends, String primary, Set<String> well)
+    Set<String> reattachable(List<PgpoolBackend> backends, String primary, Set<String> well)
             throws ConsoleFailure {
         streaming = well;
-        return returning(backends, primary);
+        return reattachable(backends, primary);
     }
 
     /**
      * Returns the standbys that may be reattached now, based on the last known set of streaming
      * nodes. Also called before a command that detaches all standbys.
      */
-    Set<String> returning(List<PgpoolBackend> backends, String primary) throws ConsoleFailure {
+    Set<String> reattachable(List<PgpoolBackend> backends, String primary) throws ConsoleFailure {
         Set<String> used =
                 backends.stream()
                         .filter(PgpoolBackend::attached)
@@ -63,7 +63,7 @@ final class PgpoolStandbys {
                         .map(PgpoolBackend::node)
                         .filter(node -> !used.contains(node) && !node.equals(primary))
                         .collect(toSet());
-        comebacks = comebacks.seen(used, out, clock.instant());
+        comebacks = comebacks.afterCheck(used, out, clock.instant());
         judged.retainAll(out);
         if (out.isEmpty() && noneKept) {
             return out;
@@ -73,29 +73,29 @@ final class PgpoolStandbys {
                         .filter(streaming::contains)
                         .filter(node -> comebacks.due(node, clock.instant()))
                         .collect(toSet());
-        Set<String> kept = kept(backends, out, due);
+        Set<String> kept = manuallyDetached(backends, out, due);
         due.removeAll(kept);
         return due;
     }
 
     /** Records an attempt to reattach a node. */
-    void returned(String node) {
-        comebacks = comebacks.tried(node, clock.instant());
+    void reattached(String node) {
+        comebacks = comebacks.afterAttempt(node, clock.instant());
     }
 
     /**
      * Returns the standbys that an operator has detached, and records them in etcd for all
      * configurators.
      */
-    private Set<String> kept(List<PgpoolBackend> backends, Set<String> out, Set<String> due)
-            throws ConsoleFailure {
+    private Set<String> manuallyDetached(
+            List<PgpoolBackend> backends, Set<String> out, Set<String> due) throws ConsoleFailure {
         Set<String> before = maintenance.names();
         Set<String> kept = new HashSet<>(before);
         kept.retainAll(out);
         Set<String> open = new HashSet<>(out);
         open.removeIf(node -> kept.contains(node) || judged.contains(node) && !due.contains(node));
         if (!open.isEmpty()) {
-            Set<String> taken = new HashSet<>(pgpool.takenOut(backends, streaming));
+            Set<String> taken = new HashSet<>(pgpool.manuallyDetached(backends, streaming));
             taken.retainAll(open);
             kept.addAll(taken);
             judged.addAll(open);

@@ -19,10 +19,10 @@ public sealed interface PoolAccess {
             Console console,
             FragmentFile fragment,
             Function<String, Set<String>> addresses,
-            Maintenance maintenance)
+            ManualChanges maintenance)
             implements PoolAccess {}
 
     /** The adapters for a pgpool-II. */
-    record OfPgpool(Pgpool pgpool, PoolClaim claim, Maintenance maintenance)
+    record OfPgpool(Pgpool pgpool, PoolClaim claim, ManualChanges maintenance)
             implements PoolAccess {}
 }

@@ -13,5 +13,5 @@ public interface PoolClaim {
      * Tries to claim the pool for an epoch, and returns whether this configurator holds the claim.
      * If it does, no other configurator gets it for several seconds.
      */
-    boolean mine(Epoch epoch);
+    boolean tryClaim(Epoch epoch);
 }

@@ -125,7 +125,7 @@ public final class PoolFleet implements AutoCloseable {
             return spec.pool(via).map(direct::through).orElse(PoolDeclaration.NONE);
         }
         KnownServers servers = view.servers();
-        return servers == null ? direct : direct.checkedBy(servers.primaryCheck());
+        return servers == null ? direct : direct.withIdentityCheck(servers.primaryCheck());
     }
 
     private static <T> @Nullable T value(@Nullable Versioned<T> versioned) {

@@ -11,14 +11,14 @@ public interface PoolMeter {
     /**
      * Records the time from receiving a new topology until clients are routed to the new primary.
      */
-    default void applied(Duration took) {}
+    default void recordApplied(Duration took) {}
 
     /** Records the time from a suspicion until all databases are paused. */
-    default void paused(Duration took) {}
+    default void recordPaused(Duration took) {}
 
     /** Counts a failed attempt to reconcile the pool. */
-    default void failed() {}
+    default void recordFailure() {}
 
     /** Counts a check that found the pool different from its declared state. */
-    default void drifted() {}
+    default void recordDrift() {}
 }

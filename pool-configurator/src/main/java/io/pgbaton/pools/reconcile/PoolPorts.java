@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PoolPorts(
         PoolAccess access,
-        @Nullable PoolBehind behind,
+        @Nullable ViaPool behind,
         AppliedEpochs applied,
         PauseRecord pauses,
         Consumer<Event> events,

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Brings one pool to its declared state, in a way specific to the pooler, and records what it
- * observes in a {@link LastLook}. A pooler that cannot queue its clients needs to implement only
+ * observes in a {@link LastCheck}. A pooler that cannot queue its clients needs to implement only
  * {@link #run}. Used by the pool's worker thread.
  */
 interface PoolReconciler extends AutoCloseable {
@@ -17,14 +17,14 @@ interface PoolReconciler extends AutoCloseable {
         /** The pool matches its declared state. */
         SETTLED,
         /** The declaration changed during the run, so the next run should start immediately. */
-        OVERTAKEN,
+        RESTART,
         /** A command has been sent, but has not taken effect yet. */
         UNDERWAY,
         /**
          * The state is unclear, because another configurator may have seen a change first or may be
          * applying one.
          */
-        DOUBTED,
+        RECHECK,
         /** The pool must not be changed. */
         REFUSED
     }
@@ -39,7 +39,7 @@ interface PoolReconciler extends AutoCloseable {
             PoolIdentity identity,
             PoolPorts ports,
             PoolReporter reporter,
-            LastLook last,
+            LastCheck last,
             Runnable paused) {
         return switch (ports.access()) {
             case PoolAccess.OfPgBouncer pgbouncer ->
@@ -67,7 +67,7 @@ interface PoolReconciler extends AutoCloseable {
             throws ConsoleFailure, IOException;
 
     /** Returns whether the pool's clients are queued and no transaction is running. */
-    default boolean quiet() {
+    default boolean isDrained() {
         return false;
     }
 
@@ -75,7 +75,7 @@ interface PoolReconciler extends AutoCloseable {
     default void keepReady() {}
 
     /** Resumes the clients that the configurator has paused. */
-    default void letGo() {}
+    default void resumeClients() {}
 
     @Override
     default void close() {}

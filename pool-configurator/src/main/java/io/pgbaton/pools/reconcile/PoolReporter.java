@@ -51,13 +51,13 @@ final class PoolReporter implements AutoCloseable {
     }
 
     /** Sets the applied epoch that was found in etcd at startup. */
-    void recorded(Epoch epoch) {
+    void initAppliedEpoch(Epoch epoch) {
         recorded = epoch;
         announced = epoch;
     }
 
     void paused(String reason, Duration took) {
-        ports.meter().paused(took);
+        ports.meter().recordPaused(took);
         Instant at = now();
         afterwards.execute(
                 () -> {
@@ -80,14 +80,14 @@ final class PoolReporter implements AutoCloseable {
      * Records in etcd that no transaction is running, which the decider of a switchover waits for.
      * The write is attempted up to three times.
      */
-    void quiet(Epoch epoch) {
+    void recordDrainedAsync(Epoch epoch) {
         Thread.ofVirtual().name("pool-quiet").start(() -> recordQuiet(epoch));
     }
 
     private synchronized void recordQuiet(Epoch epoch) {
         for (int attempt = 1; attempt <= QUIET_ATTEMPTS; attempt++) {
             try {
-                ports.pauses().paused(epoch);
+                ports.pauses().recordPaused(epoch);
                 return;
             } catch (StoreUnavailable e) {
                 LOG.debugf(
@@ -117,7 +117,7 @@ final class PoolReporter implements AutoCloseable {
      * records the target in etcd first, or by every configurator if etcd is unreachable. Later
      * calls retry the record until it is written.
      */
-    void applied(Target target, Duration took) {
+    void reportApplied(Target target, Duration took) {
         boolean known = target.epoch().compareTo(recorded) < 0 || target.equals(recordedTarget);
         if (known || !recording.compareAndSet(false, true)) {
             return;
@@ -163,7 +163,7 @@ final class PoolReporter implements AutoCloseable {
     }
 
     void drifted(Epoch epoch, String expected, String found) {
-        ports.meter().drifted();
+        ports.meter().recordDrift();
         Instant at = now();
         afterwards.execute(
                 () -> {
@@ -186,8 +186,8 @@ final class PoolReporter implements AutoCloseable {
      * Reports a failure. The same reason is reported only once, until the pool recovers or the
      * reason changes.
      */
-    void failed(Epoch epoch, String reason) {
-        ports.meter().failed();
+    void reportFailure(Epoch epoch, String reason) {
+        ports.meter().recordFailure();
         if (reason.equals(failure)) {
             return;
         }
@@ -210,12 +210,12 @@ final class PoolReporter implements AutoCloseable {
     }
 
     /** Clears the failure, because the last check found nothing to do. */
-    void well() {
+    void clearFailure() {
         failure = null;
     }
 
     /** Runs a slow action on the reporting thread. */
-    void later(Runnable action) {
+    void runLater(Runnable action) {
         afterwards.execute(action);
     }
 

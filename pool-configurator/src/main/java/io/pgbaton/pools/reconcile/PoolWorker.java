@@ -54,7 +54,7 @@ public final class PoolWorker implements AutoCloseable {
     private final Duration bound;
     private final Duration interval;
     private final PoolReporter reporter;
-    private final LastLook last;
+    private final LastCheck last;
     private final PoolReconciler reconciler;
     private final Semaphore wake = new Semaphore(0);
     private final Thread thread;
@@ -79,8 +79,9 @@ public final class PoolWorker implements AutoCloseable {
         this.bound = bound;
         this.interval = interval;
         this.reporter = new PoolReporter(identity, ports);
-        this.last = new LastLook(ports.clock());
-        this.reconciler = PoolReconciler.of(identity, ports, reporter, last, this::tellQuiet);
+        this.last = new LastCheck(ports.clock());
+        this.reconciler =
+                PoolReconciler.of(identity, ports, reporter, last, this::notifyWhenDrained);
         this.thread = Thread.ofVirtual().name("pool " + identity).unstarted(this::run);
     }
 
@@ -106,7 +107,7 @@ public final class PoolWorker implements AutoCloseable {
     }
 
     private synchronized void consider() {
-        PoolDeclaration now = ports.behind() == null ? declared : declared.behind(led);
+        PoolDeclaration now = ports.behind() == null ? declared : declared.waitingFor(led);
         if (!now.equals(effective)) {
             effective = now;
             wake();
@@ -142,7 +143,7 @@ public final class PoolWorker implements AutoCloseable {
                 PoolStatus.of(last.databases()),
                 current instanceof Paused p ? p.reason().text() : null,
                 reporter.failure(),
-                last.at());
+                last.lastResponseTime());
     }
 
     /**
@@ -186,7 +187,7 @@ public final class PoolWorker implements AutoCloseable {
     private Duration round() {
         PoolDeclaration now = effective;
         Target target = now.target();
-        if (target == null || !known()) {
+        if (target == null || !loadAppliedEpoch()) {
             return target == null ? interval : RETRY;
         }
         if (now.pauseReason() != null && !identity.spec().type().queues()) {
@@ -205,28 +206,28 @@ public final class PoolWorker implements AutoCloseable {
                             now, after.queues(), newPause, highest(), () -> effective != now);
             return switch (outcome) {
                 case SETTLED -> settled(after, target, began);
-                case OVERTAKEN -> Duration.ZERO;
+                case RESTART -> Duration.ZERO;
                 case UNDERWAY -> UNTIL_THERE;
-                case DOUBTED -> DOUBT;
+                case RECHECK -> DOUBT;
                 case REFUSED -> interval;
             };
         } catch (ConsoleFailure | IOException e) {
-            reporter.failed(target.epoch(), String.valueOf(e.getMessage()));
+            reporter.reportFailure(target.epoch(), String.valueOf(e.getMessage()));
             return RETRY;
         }
     }
 
     private Duration settled(PoolState current, Target target, Instant began) {
-        reporter.well();
+        reporter.clearFailure();
         seen = target.epoch();
-        state = current.settled();
+        state = current.afterVerification();
         Instant now = ports.clock().instant();
         if (current instanceof Paused paused) {
             if (!pauseTold) {
                 pauseTold = true;
                 reporter.paused(paused.reason().text(), Duration.between(paused.since(), now));
             }
-            if (!tellQuiet()) {
+            if (!notifyWhenDrained()) {
                 return UNTIL_QUIET;
             }
         } else {
@@ -236,9 +237,9 @@ public final class PoolWorker implements AutoCloseable {
             pauseTold = false;
             Duration took = Duration.between(current instanceof Turning t ? t.since() : began, now);
             if (current instanceof Turning) {
-                ports.meter().applied(took);
+                ports.meter().recordApplied(took);
             }
-            reporter.applied(target, took);
+            reporter.reportApplied(target, took);
         }
         reconciler.keepReady();
         return untilNextLook(now);
@@ -248,7 +249,7 @@ public final class PoolWorker implements AutoCloseable {
      * Notifies the decider of a switchover once no transaction is running. Returns false if a
      * switchover is still waiting for a transaction.
      */
-    private boolean tellQuiet() {
+    private boolean notifyWhenDrained() {
         if (!(state instanceof Paused paused)
                 || !(paused.reason()
                         instanceof PauseReason.Recovering(Epoch epoch, boolean planned))
@@ -256,11 +257,11 @@ public final class PoolWorker implements AutoCloseable {
                 || epoch.equals(quietTold)) {
             return true;
         }
-        if (!reconciler.quiet()) {
+        if (!reconciler.isDrained()) {
             return false;
         }
         quietTold = epoch;
-        reporter.quiet(epoch);
+        reporter.recordDrainedAsync(epoch);
         return true;
     }
 
@@ -282,11 +283,11 @@ public final class PoolWorker implements AutoCloseable {
      * Reads the pool's applied epoch from etcd if necessary, and returns whether it is known. The
      * pool must not be changed before that (I7).
      */
-    private boolean known() {
+    private boolean loadAppliedEpoch() {
         if (seen == null) {
             try {
                 Epoch recorded = ports.applied().highest();
-                reporter.recorded(recorded);
+                reporter.initAppliedEpoch(recorded);
                 seen = recorded;
             } catch (StoreUnavailable e) {
                 LOG.debugf(
@@ -303,7 +304,7 @@ public final class PoolWorker implements AutoCloseable {
 
     private void letGo() {
         if (state instanceof Paused paused && paused.reason() instanceof PauseReason.Suspected) {
-            reconciler.letGo();
+            reconciler.resumeClients();
         }
     }
 }

@@ -26,7 +26,7 @@ class PgpoolPatienceProperties {
     void shouldBackOffReattachingANodeThatKeepsBeingDetached(
             @ForAll @IntRange(min = 2, max = 600) int stays, @ForAll boolean byOther) {
         // Given
-        Comebacks comebacks = Comebacks.NONE;
+        ReattachBackoff comebacks = ReattachBackoff.NONE;
         int tries = 0;
         Instant usedUntil = START;
 
@@ -34,12 +34,12 @@ class PgpoolPatienceProperties {
         for (Instant now = START; now.isBefore(START.plus(DAY)); now = now.plusSeconds(1)) {
             boolean used = now.isBefore(usedUntil);
             comebacks =
-                    comebacks.seen(
+                    comebacks.afterCheck(
                             used ? Set.of("pg3") : Set.of(), used ? Set.of() : Set.of("pg3"), now);
             if (!used && comebacks.due("pg3", now)) {
                 tries++;
                 usedUntil = now.plusSeconds(stays);
-                comebacks = byOther ? comebacks : comebacks.tried("pg3", now);
+                comebacks = byOther ? comebacks : comebacks.afterAttempt("pg3", now);
             }
         }
 
@@ -48,18 +48,19 @@ class PgpoolPatienceProperties {
     }
 
     @Property(tries = 200)
-    void shouldImmediatelyReattachANodeThatHadStayedAttached(@ForAll @IntRange(min = 2, max = 48) int hours) {
+    void shouldImmediatelyReattachANodeThatHadStayedAttached(
+            @ForAll @IntRange(min = 2, max = 48) int hours) {
         // Given
         Instant end = START.plus(Duration.ofHours(hours));
-        Comebacks comebacks =
-                Comebacks.NONE
-                        .seen(Set.of(), Set.of("pg3"), START)
-                        .tried("pg3", START)
-                        .seen(Set.of("pg3"), Set.of(), START.plusSeconds(1))
-                        .seen(Set.of("pg3"), Set.of(), end);
+        ReattachBackoff comebacks =
+                ReattachBackoff.NONE
+                        .afterCheck(Set.of(), Set.of("pg3"), START)
+                        .afterAttempt("pg3", START)
+                        .afterCheck(Set.of("pg3"), Set.of(), START.plusSeconds(1))
+                        .afterCheck(Set.of("pg3"), Set.of(), end);
 
         // When
-        Comebacks gone = comebacks.seen(Set.of(), Set.of("pg3"), end);
+        ReattachBackoff gone = comebacks.afterCheck(Set.of(), Set.of("pg3"), end);
 
         // Then
         assertThat(gone.due("pg3", end)).isTrue();
@@ -70,13 +71,13 @@ class PgpoolPatienceProperties {
             @ForAll @IntRange(min = 20, max = 2000) int look) {
         // Given
         Target target = new Target(new Epoch(4), "pg2", "10.0.0.2", 5432);
-        PgpoolAction lead = new PgpoolAction.Lead(1);
-        PgpoolOrder order = new PgpoolOrder(target, lead, START, 1);
+        PgpoolAction lead = new PgpoolAction.SetPrimary(1);
+        PgpoolCommandRetry order = new PgpoolCommandRetry(target, lead, START, 1);
         Duration hour = Duration.ofHours(1);
 
         // When
         for (Instant now = START; now.isBefore(START.plus(hour)); now = now.plusMillis(look)) {
-            PgpoolOrder next = PgpoolOrder.next(order, target, lead, now);
+            PgpoolCommandRetry next = PgpoolCommandRetry.next(order, target, lead, now);
             order = next == null ? order : next;
         }
 
@@ -88,10 +89,12 @@ class PgpoolPatienceProperties {
     void shouldProceedImmediatelyWithTheNextStep(@ForAll @IntRange(max = 3) int node) {
         // Given
         Target target = new Target(new Epoch(4), "pg2", "10.0.0.2", 5432);
-        PgpoolOrder attach = PgpoolOrder.next(null, target, new PgpoolAction.Attach(node), START);
+        PgpoolCommandRetry attach =
+                PgpoolCommandRetry.next(null, target, new PgpoolAction.Attach(node), START);
 
         // When
-        PgpoolOrder lead = PgpoolOrder.next(attach, target, new PgpoolAction.Lead(node), START);
+        PgpoolCommandRetry lead =
+                PgpoolCommandRetry.next(attach, target, new PgpoolAction.SetPrimary(node), START);
 
         // Then
         assertThat(lead).isNotNull();

@@ -26,17 +26,17 @@ class PgpoolPlanTest {
     @Test
     void shouldRouteToTheNodeByItsNumber() {
         // When
-        PgpoolAction action = PLAN.lead(backends(true, true, true));
+        PgpoolAction action = PLAN.nextCommand(backends(true, true, true));
 
         // Then
-        assertThat(action).isEqualTo(new PgpoolAction.Lead(2));
+        assertThat(action).isEqualTo(new PgpoolAction.SetPrimary(2));
     }
 
     /** pgpool ignores a command that makes a detached backend the primary. */
     @Test
     void shouldAttachANodeBeforeRoutingToIt() {
         // When
-        PgpoolAction action = PLAN.lead(backends(true, false, true));
+        PgpoolAction action = PLAN.nextCommand(backends(true, false, true));
 
         // Then
         assertThat(action).isEqualTo(new PgpoolAction.Attach(2));
@@ -45,7 +45,7 @@ class PgpoolPlanTest {
     @Test
     void shouldReportWhichBackendIsMissing() {
         // When
-        PgpoolAction action = PLAN.lead(List.of(new PgpoolBackend(0, "pg1", true)));
+        PgpoolAction action = PLAN.nextCommand(List.of(new PgpoolBackend(0, "pg1", true)));
 
         // Then
         assertThat(action).asString().contains("no backend pg2.example:5432 (pg2); add it");
@@ -55,7 +55,7 @@ class PgpoolPlanTest {
     void shouldReattachOnlyTheEligibleStandbys() {
         // When
         List<PgpoolBackend> returning =
-                PLAN.complete(backends(false, true, false), Set.of("pg3", "pg9"));
+                PLAN.backendsToAttach(backends(false, true, false), Set.of("pg3", "pg9"));
 
         // Then
         assertThat(returning).containsExactly(new PgpoolBackend(5, "pg3", false));
@@ -68,8 +68,8 @@ class PgpoolPlanTest {
                 List.of(new PgpoolBackend(1, "pg2", false), new PgpoolBackend(3, "pg2", true));
 
         // Then
-        assertThat(PLAN.lead(twice)).isEqualTo(new PgpoolAction.Lead(3));
-        assertThat(PLAN.complete(twice, Set.of("pg2"))).isEmpty();
+        assertThat(PLAN.nextCommand(twice)).isEqualTo(new PgpoolAction.SetPrimary(3));
+        assertThat(PLAN.backendsToAttach(twice, Set.of("pg2"))).isEmpty();
     }
 
     private static List<PgpoolBackend> backends(boolean first, boolean second, boolean third) {

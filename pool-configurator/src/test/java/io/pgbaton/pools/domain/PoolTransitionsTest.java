@@ -61,7 +61,7 @@ class PoolTransitionsTest {
             }
             state = next;
             if (random.nextBoolean()) {
-                PoolState settled = state.settled();
+                PoolState settled = state.afterVerification();
                 if (!settled.equals(state)) {
                     visited.add(
                             new Transition(state.getClass(), Stimulus.SETTLED, settled.getClass()));

@@ -163,7 +163,7 @@ final class MemoryPgBouncer {
             }
 
             @Override
-            public boolean quiet(List<String> databases) {
+            public boolean isDrained(List<String> databases) {
                 synchronized (MemoryPgBouncer.this) {
                     return !inTransaction && paused.containsAll(databases);
                 }
@@ -182,7 +182,7 @@ final class MemoryPgBouncer {
             }
 
             @Override
-            public boolean heldAsAWhole() {
+            public boolean isGloballyPaused() {
                 return false;
             }
 
@@ -206,7 +206,8 @@ final class MemoryPgBouncer {
             }
 
             @Override
-            public void cut(String database, List<ServerConnection> gone) throws ConsoleFailure {
+            public void killConnections(String database, List<ServerConnection> gone)
+                    throws ConsoleFailure {
                 reach();
                 synchronized (MemoryPgBouncer.this) {
                     servers.removeAll(gone);
@@ -215,7 +216,7 @@ final class MemoryPgBouncer {
             }
 
             @Override
-            public void warm(List<String> databases) {}
+            public void keepConnected(List<String> databases) {}
 
             @Override
             public void close() {}
@@ -237,7 +238,7 @@ final class MemoryPgBouncer {
                     if (diskFull) {
                         throw new IOException("no space left on device; make room");
                     }
-                    if (fragment.isBelow(file)) {
+                    if (fragment.isOlderThan(file)) {
                         return false;
                     }
                     file = fragment.text();
@@ -247,7 +248,7 @@ final class MemoryPgBouncer {
             }
 
             @Override
-            public void harden() {}
+            public void syncDirectory() {}
 
             @Override
             public void close() {}

@@ -61,7 +61,7 @@ final class MemoryPgpool implements Pgpool {
     }
 
     @Override
-    public synchronized Optional<Boolean> identifies(Target target) {
+    public synchronized Optional<Boolean> verifyPrimary(Target target) {
         return dead.contains(primary) ? Optional.empty() : Optional.of(!foreign);
     }
 
@@ -102,7 +102,7 @@ final class MemoryPgpool implements Pgpool {
     }
 
     @Override
-    public synchronized boolean follows() throws ConsoleFailure {
+    public synchronized boolean isWatchdogStandby() throws ConsoleFailure {
         listen();
         return follows;
     }
@@ -161,7 +161,7 @@ final class MemoryPgpool implements Pgpool {
     }
 
     @Override
-    public synchronized Set<String> takenOut(List<PgpoolBackend> backends, Set<String> well)
+    public synchronized Set<String> manuallyDetached(List<PgpoolBackend> backends, Set<String> well)
             throws ConsoleFailure {
         listen();
         Set<String> names = new HashSet<>();
@@ -186,7 +186,7 @@ final class MemoryPgpool implements Pgpool {
      * recognized.
      */
     @Override
-    public synchronized void lead(int backend) throws ConsoleFailure {
+    public synchronized void setPrimary(int backend) throws ConsoleFailure {
         orders.add("lead " + backend);
         if (leadsTo != null && leadsTo == backend) {
             throw new ConsoleFailure("specified node is already primary node", null);

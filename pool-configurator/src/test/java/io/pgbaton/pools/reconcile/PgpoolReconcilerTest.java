@@ -59,7 +59,8 @@ class PgpoolReconcilerTest {
     void I16_shouldDetachAnUnidentifiedServerUntilThePrimaryAnswersAgain() {
         // Given
         serving(fixture.pgpool(pgpool, epoch -> true));
-        fixture.declare(declaration(1, "pg1", 1, null).checkedBy(new PrimaryCheck(null, 1, true)));
+        fixture.declare(
+                declaration(1, "pg1", 1, null).withIdentityCheck(new PrimaryCheck(null, 1, true)));
 
         // When
         pgpool.foreign(true);

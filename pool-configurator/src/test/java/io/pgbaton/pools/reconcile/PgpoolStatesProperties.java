@@ -121,7 +121,7 @@ class PgpoolStatesProperties {
                 access,
                 () -> now,
                 new PoolReporter(identity, fixture.ports(access, () -> now)),
-                new LastLook(() -> now));
+                new LastCheck(() -> now));
     }
 
     private static PoolDeclaration sealed(long epoch, String node, int timeline) {

@@ -59,7 +59,7 @@ final class PoolFixture implements AutoCloseable {
     }
 
     /** Starts a worker for a PgBouncer that routes through the given pool. */
-    PoolWorker before(@Nullable PoolBehind behind) {
+    PoolWorker before(@Nullable ViaPool behind) {
         return started(
                 Declarations.POOL,
                 new PoolAccess.OfPgBouncer(
@@ -104,7 +104,7 @@ final class PoolFixture implements AutoCloseable {
     private PoolWorker started(
             PoolIdentity identity,
             PoolAccess access,
-            @Nullable PoolBehind behind,
+            @Nullable ViaPool behind,
             InstantSource clock) {
         PoolWorker worker =
                 new PoolWorker(
@@ -119,7 +119,7 @@ final class PoolFixture implements AutoCloseable {
         return ports(access, null, clock);
     }
 
-    private PoolPorts ports(PoolAccess access, @Nullable PoolBehind behind, InstantSource clock) {
+    private PoolPorts ports(PoolAccess access, @Nullable ViaPool behind, InstantSource clock) {
         return new PoolPorts(
                 access, behind, new Epochs(), quiet::add, events::add, PoolMeter.NONE, clock);
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,8 @@ final class BlindSpots {
 
     private BlindSpots() {}
 
-    static List<Finding> of(ClusterSpec spec, String primary, Evidence evidence, Parts parts) {
+    static List<Finding> of(
+            ClusterSpec spec, String primary, Evidence evidence, ComponentStatus parts) {
         Set<String> telling = telling(spec, evidence);
         List<Finding> found = new ArrayList<>();
         boolean few = telling.size() < spec.failover().majority();
@@ -53,7 +54,7 @@ final class BlindSpots {
         return telling;
     }
 
-    private static String missing(String vantage, boolean few, Parts parts) {
+    private static String missing(String vantage, boolean few, ComponentStatus parts) {
         String address = parts.monitors().get(vantage);
         String why =
                 address == null
@@ -68,12 +69,12 @@ final class BlindSpots {
             ClusterSpec spec,
             String node,
             String primary,
-            Map<String, Sighting> sightings,
+            Map<String, AgedObservation> sightings,
             Set<String> telling) {
-        Map<String, Sighting> blind = new TreeMap<>();
+        Map<String, AgedObservation> blind = new TreeMap<>();
         boolean alive = false;
         for (String vantage : telling) {
-            Sighting sighting = sightings.get(vantage);
+            AgedObservation sighting = sightings.get(vantage);
             if (sighting == null || !sighting.fresh()) {
                 continue;
             }
@@ -96,7 +97,7 @@ final class BlindSpots {
                                 .formatted(
                                         String.join(", ", blind.keySet()),
                                         node,
-                                        Condition.silent(blind.values()),
+                                        Condition.describeUnreadable(blind.values()),
                                         Objects.requireNonNull(spec.credentials().monitor())
                                                 .user())));
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import java.util.Collection;
@@ -19,16 +19,16 @@ final class Condition {
     static String ofStandby(Evidence evidence, String node, String primary) {
         return evidence.state(node)
                 .map(state -> answering(state, primary))
-                .orElseGet(() -> silent(evidence.of(node).values()));
+                .orElseGet(() -> describeUnreadable(evidence.of(node).values()));
     }
 
     /** Describes why the vantages cannot read a node's state. */
-    static String silent(Collection<Sighting> sightings) {
-        Optional<Sighting> newest =
+    static String describeUnreadable(Collection<AgedObservation> sightings) {
+        Optional<AgedObservation> newest =
                 sightings.stream()
-                        .filter(Sighting::fresh)
+                        .filter(AgedObservation::fresh)
                         .filter(sighting -> !sighting.answered())
-                        .min(Comparator.comparing(Sighting::age));
+                        .min(Comparator.comparing(AgedObservation::age));
         return newest.map(sighting -> words(sighting.seen().outcome(), sighting.seen().detail()))
                 .orElse("has not been probed recently");
     }

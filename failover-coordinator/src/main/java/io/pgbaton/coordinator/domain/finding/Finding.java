@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.operations.alerts.StoreTrouble;
+import io.pgbaton.operations.alerts.EtcdAlerts;
 import java.time.Duration;
 
 /**
@@ -22,7 +22,7 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
         POOL_PAUSED("pool-paused", Duration.ofSeconds(15)),
         MONITOR_MISSING("monitor-missing", Duration.ofSeconds(15)),
         ETCD_MEMBER_MISSING("etcd-member-missing", Duration.ofSeconds(20)),
-        ETCD_FULL(StoreTrouble.FULL, Duration.ofSeconds(30)),
+        ETCD_FULL(EtcdAlerts.FULL, Duration.ofSeconds(30)),
         ETCD_LEARNER("etcd-learner", Duration.ofSeconds(45)),
         STANDBY_MISSING("standby-missing", Duration.ofSeconds(30)),
         STANDBY_BEHIND("standby-behind", Duration.ofSeconds(45)),
@@ -50,7 +50,7 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
          * Returns how long a finding must persist before its alert fires. Shorter problems are
          * normal during restarts and role changes.
          */
-        public Duration patience() {
+        public Duration firingDelay() {
             return patience;
         }
 
@@ -58,7 +58,7 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
          * Returns how long a finding must be absent before its alert resolves, so that a flapping
          * condition raises only one alert.
          */
-        public Duration settled() {
+        public Duration resolveDelay() {
             return patience.dividedBy(2);
         }
     }

@@ -31,7 +31,7 @@ public final class Findings {
             Topology topology,
             Judgement judgement,
             Evidence evidence,
-            Parts parts,
+            ComponentStatus parts,
             Set<String> following,
             Set<String> toldElsewhere) {
         List<Finding> found = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class Findings {
         found.addAll(
                 MissingStandbys.of(spec, topology.primary(), evidence, following, toldElsewhere));
         found.addAll(ofParts(spec, topology, evidence, parts));
-        if (letsPoolsIn(judgement.verdict())) {
+        if (acceptsNewConnections(judgement.verdict())) {
             found.addAll(shutPools(parts));
         }
         return found;
@@ -50,7 +50,7 @@ public final class Findings {
      * as it becomes active.
      */
     public static List<Finding> ofParts(
-            ClusterSpec spec, Topology topology, Evidence evidence, Parts parts) {
+            ClusterSpec spec, Topology topology, Evidence evidence, ComponentStatus parts) {
         List<Finding> found =
                 new ArrayList<>(BlindSpots.of(spec, topology.primary(), evidence, parts));
         found.addAll(missingParts(spec.name(), parts));
@@ -61,11 +61,11 @@ public final class Findings {
      * Returns whether the primary accepts new connections. If it does not, the verdict already
      * explains why the pools cannot connect.
      */
-    private static boolean letsPoolsIn(Verdict verdict) {
-        return verdict.serves() && !(verdict instanceof Verdict.NoLogins);
+    private static boolean acceptsNewConnections(Verdict verdict) {
+        return verdict.servesClients() && !(verdict instanceof Verdict.NoLogins);
     }
 
-    private static List<Finding> shutPools(Parts parts) {
+    private static List<Finding> shutPools(ComponentStatus parts) {
         List<Finding> found = new ArrayList<>();
         parts.poolsShut()
                 .forEach(
@@ -85,7 +85,7 @@ public final class Findings {
         return found;
     }
 
-    private static List<Finding> missingParts(String cluster, Parts parts) {
+    private static List<Finding> missingParts(String cluster, ComponentStatus parts) {
         List<Finding> found = new ArrayList<>();
         parts.poolsDown()
                 .forEach(
@@ -102,7 +102,7 @@ public final class Findings {
                                 found.add(
                                         Finding.critical(
                                                 Kind.POOL_PAUSED, pool, paused(pool, databases))));
-        for (String pool : parts.poolsUnled()) {
+        for (String pool : parts.poolsWithoutConfigurator()) {
             found.add(
                     Finding.critical(
                             Kind.CONFIGURATOR_MISSING,
@@ -111,7 +111,7 @@ public final class Findings {
                                             .formatted(pool)
                                     + " failover; start one"));
         }
-        if (parts.untold()) {
+        if (parts.gatewayMissing()) {
             found.add(
                     Finding.warning(
                             Kind.GATEWAY_MISSING,
@@ -153,9 +153,9 @@ public final class Findings {
                 : "its clients cannot connect; start it";
     }
 
-    private static List<Finding> storeMembers(Parts parts) {
+    private static List<Finding> storeMembers(ComponentStatus parts) {
         List<Finding> found = new ArrayList<>();
-        int members = parts.storeVoters();
+        int members = parts.etcdVoters();
         int left = members - parts.storeMissing().size();
         for (String member : parts.storeMissing()) {
             boolean last = left - 1 < members / 2 + 1;

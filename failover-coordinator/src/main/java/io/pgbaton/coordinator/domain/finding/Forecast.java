@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
-import io.pgbaton.cluster.domain.Outlook;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -28,7 +28,7 @@ public record Forecast(
         ClusterSpec spec,
         Topology topology,
         Evidence evidence,
-        Parts parts,
+        ComponentStatus parts,
         Set<String> following) {
 
     private static final String NOT_REPLACED = "automatic failover is no longer possible";
@@ -64,17 +64,19 @@ public record Forecast(
      * standby with the most WAL whether or not it is ready, so a single candidate that is not ready
      * puts the failover at risk.
      */
-    public static Succession qualified(
+    public static Succession adjustForReadiness(
             Succession succession, Readiness readiness, ReplicationLogins logins) {
         if (!(succession instanceof Succession.Of(Collection<String> nodes))) {
             return succession;
         }
         List<String> notReady =
-                nodes.stream().filter(node -> readiness.against(node).isPresent()).toList();
+                nodes.stream()
+                        .filter(node -> readiness.promotionBlockers(node).isPresent())
+                        .toList();
         if (!notReady.isEmpty()) {
             return new Succession.AtRisk(notReady);
         }
-        return logins.untested(nodes)
+        return logins.untestedReason(nodes)
                 .<Succession>map(why -> new Succession.Untested(nodes, why))
                 .orElse(succession);
     }
@@ -84,18 +86,21 @@ public record Forecast(
      *
      * @param successions returns the nodes that could replace the primary, given some evidence
      */
-    public Outlook outlook(Function<Evidence, Succession> successions) {
-        List<Outlook.Loss> losses = new ArrayList<>();
-        losses.add(primary(successions.apply(Death.of(topology.primary(), evidence))));
-        losses.addAll(joined(others()));
-        return new Outlook(topology.epoch(), losses);
+    public FailureForecast outlook(Function<Evidence, Succession> successions) {
+        List<FailureForecast.Loss> losses = new ArrayList<>();
+        losses.add(
+                primary(
+                        successions.apply(
+                                SimulatedPrimaryFailure.of(topology.primary(), evidence))));
+        losses.addAll(mergeByEffect(others()));
+        return new FailureForecast(topology.epoch(), losses);
     }
 
     /**
      * Returns a finding if no standby would replace the primary although automatic failover is
      * intended. Used only if no other finding explains the cause.
      */
-    public static Optional<Finding> unreplaced(Outlook outlook) {
+    public static Optional<Finding> noSuccessorFinding(FailureForecast outlook) {
         return outlook.losses().stream()
                 .findFirst()
                 .filter(loss -> loss.harm() && loss.noSuccessor())
@@ -107,14 +112,14 @@ public record Forecast(
                                         "if %s is lost, %s".formatted(loss.part(), loss.then())));
     }
 
-    private Outlook.Loss primary(Succession next) {
+    private FailureForecast.Loss primary(Succession next) {
         String primary = topology.primary();
         return switch (next) {
             case Succession.Of some ->
-                    new Outlook.Loss(
+                    new FailureForecast.Loss(
                             primary, false, String.join(" or ", some.nodes()) + " takes over");
             case Succession.AtRisk risk ->
-                    new Outlook.Loss(
+                    new FailureForecast.Loss(
                             primary,
                             true,
                             "the failover may hang or leave clients without service, because %s %s not ready to be promoted (see the alert not-ready)"
@@ -122,24 +127,24 @@ public record Forecast(
                                             String.join(" and ", risk.notReady()),
                                             risk.notReady().size() == 1 ? "is" : "are"));
             case Succession.Untested open ->
-                    new Outlook.Loss(
+                    new FailureForecast.Loss(
                             primary,
                             false,
                             "%s takes over, provided that the replication role can log in there; that is untested, because %s"
                                     .formatted(String.join(" or ", open.nodes()), open.why()));
             case Succession.Nobody nobody ->
-                    Outlook.Loss.withoutSuccessor(primary, !nobody.meant(), nobody.why());
+                    FailureForecast.Loss.withoutSuccessor(primary, !nobody.meant(), nobody.why());
         };
     }
 
-    private List<Outlook.Loss> others() {
-        List<Outlook.Loss> losses = new ArrayList<>();
+    private List<FailureForecast.Loss> others() {
+        List<FailureForecast.Loss> losses = new ArrayList<>();
         following.forEach(standby -> losses.add(standby(standby)));
         Set<String> telling = telling();
         boolean last = telling.size() == spec.failover().majority();
         telling.forEach(
                 vantage -> losses.add(loss("the health-monitor of vantage " + vantage, last)));
-        int members = parts.storeVoters();
+        int members = parts.etcdVoters();
         int left = members - parts.storeMissing().size();
         if (members > 0) {
             losses.add(
@@ -151,20 +156,21 @@ public record Forecast(
         return losses;
     }
 
-    private static Outlook.Loss loss(String part, boolean last) {
-        return new Outlook.Loss(part, last, last ? NOT_REPLACED : "clients are not affected");
+    private static FailureForecast.Loss loss(String part, boolean last) {
+        return new FailureForecast.Loss(
+                part, last, last ? NOT_REPLACED : "clients are not affected");
     }
 
-    private Outlook.Loss standby(String standby) {
-        DurabilityRule rule = topology.rule();
+    private FailureForecast.Loss standby(String standby) {
+        QuorumRule rule = topology.rule();
         Set<String> left = new TreeSet<>(following);
         boolean enough = rule.acknowledgedBy(left);
         left.remove(standby);
         if (!rule.synchronous() || !enough || rule.acknowledgedBy(left)) {
-            return new Outlook.Loss(standby, false, "writes continue");
+            return new FailureForecast.Loss(standby, false, "writes continue");
         }
         boolean degrades = spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE;
-        return new Outlook.Loss(
+        return new FailureForecast.Loss(
                 standby,
                 true,
                 degrades
@@ -186,18 +192,18 @@ public record Forecast(
     }
 
     /** Merges the failures that have the same effect into one entry. */
-    private static List<Outlook.Loss> joined(List<Outlook.Loss> losses) {
-        Map<Outlook.Loss, List<String>> parts = new LinkedHashMap<>();
+    private static List<FailureForecast.Loss> mergeByEffect(List<FailureForecast.Loss> losses) {
+        Map<FailureForecast.Loss, List<String>> parts = new LinkedHashMap<>();
         losses.forEach(
                 loss ->
                         parts.computeIfAbsent(
-                                        new Outlook.Loss("", loss.harm(), loss.then()),
+                                        new FailureForecast.Loss("", loss.harm(), loss.then()),
                                         same -> new ArrayList<>())
                                 .add(loss.part()));
         return parts.entrySet().stream()
                 .map(
                         same ->
-                                new Outlook.Loss(
+                                new FailureForecast.Loss(
                                         String.join(" or ", same.getValue()),
                                         same.getKey().harm(),
                                         same.getKey().then()))

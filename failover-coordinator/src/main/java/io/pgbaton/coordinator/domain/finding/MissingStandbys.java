@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeState;
@@ -29,7 +29,7 @@ final class MissingStandbys {
             Set<String> following,
             Set<String> toldElsewhere) {
         List<Finding> found = new ArrayList<>();
-        boolean written = written(evidence, primary);
+        boolean written = heartbeatsCommit(evidence, primary);
         for (ClusterSpec.Node node : spec.nodes()) {
             if (node.name().equals(primary) || toldElsewhere.contains(node.name())) {
                 continue;
@@ -40,7 +40,7 @@ final class MissingStandbys {
                         .ifPresent(found::add);
             } else if (evidence.state(node.name()).filter(MissingStandbys::isHeld).isPresent()) {
                 found.add(held(node.name(), primary, evidence));
-            } else if (!hidden(evidence, node.name())) {
+            } else if (!hasUnreadableReceiver(evidence, node.name())) {
                 found.add(
                         Finding.warning(
                                 Kind.STANDBY_MISSING,
@@ -50,8 +50,8 @@ final class MissingStandbys {
                                                 node.name(),
                                                 primary,
                                                 Condition.ofStandby(evidence, node.name(), primary),
-                                                server(spec),
-                                                removed(spec))));
+                                                programName(spec),
+                                                removalAdvice(spec))));
             }
         }
         return found;
@@ -82,9 +82,9 @@ final class MissingStandbys {
      * Returns whether the monitors' heartbeat writes commit. A standby's lag is the age of its
      * newest heartbeat, so without heartbeats all standbys appear to lag.
      */
-    private static boolean written(Evidence evidence, String primary) {
+    private static boolean heartbeatsCommit(Evidence evidence, String primary) {
         return evidence.of(primary).values().stream()
-                .filter(Sighting::fresh)
+                .filter(AgedObservation::fresh)
                 .map(sighting -> sighting.seen().heartbeat())
                 .anyMatch(
                         heartbeat ->
@@ -96,7 +96,7 @@ final class MissingStandbys {
      * Returns whether a standby has a walreceiver whose status the monitor role may not read, so
      * that it may be streaming.
      */
-    private static boolean hidden(Evidence evidence, String node) {
+    private static boolean hasUnreadableReceiver(Evidence evidence, String node) {
         return evidence.state(node)
                 .map(NodeState::receiver)
                 .filter(receiver -> receiver.status().equals(NodeState.HIDDEN))
@@ -134,14 +134,14 @@ final class MissingStandbys {
      * Returns extra advice for a Patroni cluster. Patroni lists its own members, and omits those
      * that have left.
      */
-    private static String removed(ClusterSpec spec) {
+    private static String removalAdvice(ClusterSpec spec) {
         return spec.engine() == ClusterSpec.Engine.PATRONI
                 ? "; if it was removed permanently, apply the cluster file again"
                 : "";
     }
 
     /** Returns the name of the program that the operator should start. */
-    static String server(ClusterSpec spec) {
+    static String programName(ClusterSpec spec) {
         return spec.engine() == ClusterSpec.Engine.PATRONI ? "Patroni" : "PostgreSQL";
     }
 }

@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.OwnRole;
-import io.pgbaton.coordinator.domain.Sighting;
 import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.events.HeartbeatOutcome;
@@ -32,17 +32,17 @@ final class WaitingWrites {
 
     static Optional<Finding> of(
             ClusterSpec spec, Topology topology, Judgement judgement, Evidence evidence) {
-        if (toldElsewhere(judgement)) {
+        if (isReportedElsewhere(judgement)) {
             return Optional.empty();
         }
-        List<Sighting> fresh =
+        List<AgedObservation> fresh =
                 spec.failover().vantages().stream()
                         .map(evidence.of(topology.primary())::get)
                         .filter(sighting -> sighting != null && sighting.fresh())
                         .toList();
         Map<HeartbeatOutcome, NodeObserved.Heartbeat> ended = new EnumMap<>(HeartbeatOutcome.class);
-        List<Sighting> without = new ArrayList<>();
-        for (Sighting sighting : fresh) {
+        List<AgedObservation> without = new ArrayList<>();
+        for (AgedObservation sighting : fresh) {
             NodeObserved.Heartbeat heartbeat = sighting.seen().heartbeat();
             if (!sighting.answered()) {
                 without.add(sighting);
@@ -54,7 +54,7 @@ final class WaitingWrites {
                 || (ended.isEmpty() && without.size() < Math.max(1, fresh.size()))) {
             return Optional.empty();
         }
-        String unproven = unproven(topology.primary(), ended, without);
+        String unproven = monitorOnlyCause(topology.primary(), ended, without);
         if (unproven != null) {
             return Optional.of(
                     Finding.warning(
@@ -68,7 +68,7 @@ final class WaitingWrites {
                         Kind.NO_WRITES,
                         spec.name(),
                         ended.containsKey(HeartbeatOutcome.UNANSWERED)
-                                ? waiting(spec, topology, evidence)
+                                ? hangingCommitsText(spec, topology, evidence)
                                 : "writes are failing: "
                                         + why(topology.primary(), ended, without)));
     }
@@ -78,17 +78,17 @@ final class WaitingWrites {
      * role's privileges, or a running server that rejects their logins. Returns null if clients are
      * affected too.
      */
-    private static @Nullable String unproven(
+    private static @Nullable String monitorOnlyCause(
             String primary,
             Map<HeartbeatOutcome, NodeObserved.Heartbeat> ended,
-            List<Sighting> without) {
+            List<AgedObservation> without) {
         if (ended.isEmpty()) {
             return without.stream().allMatch(s -> s.seen().outcome() == ProbeOutcome.REJECTED)
-                    ? primary + " " + Condition.silent(without)
+                    ? primary + " " + Condition.describeUnreadable(without)
                     : null;
         }
         NodeObserved.Heartbeat failed = ended.get(HeartbeatOutcome.FAILED);
-        return ended.size() == 1 && failed != null && OwnRole.concerns(failed.detail())
+        return ended.size() == 1 && failed != null && OwnRole.isRoleSpecific(failed.detail())
                 ? failed.detail()
                 : null;
     }
@@ -97,18 +97,18 @@ final class WaitingWrites {
      * Returns whether a refusal or the verdict's own alert already reports the cause and the
      * remedy.
      */
-    private static boolean toldElsewhere(Judgement judgement) {
+    private static boolean isReportedElsewhere(Judgement judgement) {
         return judgement.verdict().convicts()
                 || judgement.verdict() instanceof Verdict.DiskFull
                 || judgement.verdict() instanceof Verdict.ReadOnly
-                || judgement.proven()
-                || !judgement.unread().isEmpty();
+                || judgement.deadButUnconfirmed()
+                || !judgement.unreadableVoters().isEmpty();
     }
 
     private static String why(
             String primary,
             Map<HeartbeatOutcome, NodeObserved.Heartbeat> ended,
-            List<Sighting> without) {
+            List<AgedObservation> without) {
         for (Map.Entry<HeartbeatOutcome, NodeObserved.Heartbeat> failed : ended.entrySet()) {
             return switch (failed.getKey()) {
                 case DISK_FULL -> "the disk of " + primary + " is full; free some space";
@@ -116,7 +116,7 @@ final class WaitingWrites {
                 default -> "%s responds, but %s".formatted(primary, detail(failed.getValue()));
             };
         }
-        return primary + " " + Condition.silent(without);
+        return primary + " " + Condition.describeUnreadable(without);
     }
 
     private static String detail(NodeObserved.Heartbeat failed) {
@@ -125,9 +125,10 @@ final class WaitingWrites {
     }
 
     /** Returns the alert text for commits that hang. */
-    private static String waiting(ClusterSpec spec, Topology topology, Evidence evidence) {
+    private static String hangingCommitsText(
+            ClusterSpec spec, Topology topology, Evidence evidence) {
         String primary = topology.primary();
-        DurabilityRule rule = topology.rule();
+        QuorumRule rule = topology.rule();
         @Nullable NodeState state = evidence.state(primary).orElse(null);
         Set<String> streaming =
                 state == null
@@ -155,12 +156,12 @@ final class WaitingWrites {
                                                             + Condition.ofStandby(
                                                                     evidence, node, primary))
                                     .collect(Collectors.joining("; ")),
-                            MissingStandbys.server(spec),
+                            MissingStandbys.programName(spec),
                             String.join(" or ", missing));
         }
-        if (state != null && !rule.names().matches(state.synchronousStandbyNames())) {
+        if (state != null && !rule.standbyNames().matches(state.synchronousStandbyNames())) {
             return "writes are blocked: synchronous_standby_names of %s is %s; pgbaton expects %s"
-                    .formatted(primary, state.synchronousStandbyNames(), rule.names());
+                    .formatted(primary, state.synchronousStandbyNames(), rule.standbyNames());
         }
         return "writes are blocked: commits on %s hang although enough standbys are streaming; check wait_event in its pg_stat_activity, and the standbys' disks"
                 .formatted(primary);

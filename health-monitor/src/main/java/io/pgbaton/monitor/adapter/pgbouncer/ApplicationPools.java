@@ -83,7 +83,7 @@ final class ApplicationPools {
      *
      * @param keepsServers whether PgBouncer would keep a server connection that it has opened
      */
-    void polled(Rows shown, Rows servers, boolean keepsServers, Instant now) {
+    void update(Rows shown, Rows servers, boolean keepsServers, Instant now) {
         Set<Name> present = new HashSet<>();
         for (int row = 0; row < shown.size(); row++) {
             Name name = name(shown, row);
@@ -118,7 +118,7 @@ final class ApplicationPools {
      * lasts only milliseconds. That is the case if a pool has just lost its server connections or
      * its logins have been failing, and this result shows no login in progress.
      */
-    boolean missesLogin(Rows shown, Instant now) {
+    boolean shouldPollAgain(Rows shown, Instant now) {
         boolean suspect = false;
         for (int row = 0; row < shown.size() && shown.size() <= MOST; row++) {
             Pool pool = pools.get(name(shown, row));

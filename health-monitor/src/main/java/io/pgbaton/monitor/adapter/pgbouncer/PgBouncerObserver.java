@@ -95,7 +95,7 @@ public final class PgBouncerObserver implements PoolObserver {
     }
 
     @Override
-    public PoolObserved look(String cluster, String vantage) {
+    public PoolObserved check(String cluster, String vantage) {
         try {
             return seen(cluster, vantage, open());
         } catch (NodeException e) {
@@ -117,12 +117,12 @@ public final class PgBouncerObserver implements PoolObserver {
     private PoolObserved seen(String cluster, String vantage, Session console)
             throws NodeException {
         Rows rows = console.query("SHOW DATABASES", timeout);
-        boolean all = pausedAsAWhole(console);
+        boolean all = isFullyPaused(console);
         TreeSet<String> paused = new TreeSet<>();
         Map<String, String> targets = new TreeMap<>();
         List<String> remarks = new ArrayList<>();
         Map<String, String> settings = settings(console.query("SHOW CONFIG", timeout));
-        if (shared(settings)) {
+        if (sharesListenAddress(settings)) {
             remarks.add(
                     "other PgBouncer processes share this address and are not managed; add a unique address to each process's"
                             + " listen_addr, and declare each process as a pool");
@@ -132,7 +132,7 @@ public final class PgBouncerObserver implements PoolObserver {
             String name = rows.get(row, "name");
             String target = endpoint(rows, row, "host");
             if (name == null || !databases.contains(name)) {
-                if (isNode(rows.get(row, "host"), rows.get(row, "port"))) {
+                if (pointsToNode(rows.get(row, "host"), rows.get(row, "port"))) {
                     remarks.add(
                             "database entry %s points to %s and is not updated after a failover"
                                     .formatted(name, target));
@@ -156,11 +156,13 @@ public final class PgBouncerObserver implements PoolObserver {
         boolean keepsServers =
                 paused.isEmpty() && full.isEmpty() && !"0".equals(settings.get("server_lifetime"));
         Rows pools = console.query("SHOW POOLS", timeout);
-        for (int i = 0; keepsServers && i < SAMPLES && applications.missesLogin(pools, now); i++) {
+        for (int i = 0;
+                keepsServers && i < SAMPLES && applications.shouldPollAgain(pools, now);
+                i++) {
             LockSupport.parkNanos(BETWEEN_SAMPLES.toNanos());
             pools = console.query("SHOW POOLS", timeout);
         }
-        applications.polled(pools, servers, keepsServers, now);
+        applications.update(pools, servers, keepsServers, now);
         PoolObserved.Logins logins = paused.isEmpty() ? waiting(pools, full) : null;
         return new PoolObserved(
                 cluster,
@@ -222,23 +224,23 @@ public final class PgBouncerObserver implements PoolObserver {
      * an entry is not updated after a failover or switchover. An entry may list several hosts, or
      * none for a Unix socket.
      */
-    private boolean isNode(@Nullable String hosts, @Nullable String port) {
+    private boolean pointsToNode(@Nullable String hosts, @Nullable String port) {
         return Arrays.stream(hosts == null ? new String[] {"/"} : hosts.split(","))
                 .anyMatch(
                         host ->
                                 nodes.stream()
                                         .filter(n -> String.valueOf(n.port()).equals(port))
-                                        .anyMatch(n -> leadsTo(host, n.host())));
+                                        .anyMatch(n -> refersToHost(host, n.host())));
     }
 
     /**
      * Returns whether an entry's host refers to a node's host. A Unix socket or loopback address
      * refers to PgBouncer's own host.
      */
-    private boolean leadsTo(String host, String node) {
+    private boolean refersToHost(String host, String node) {
         boolean own = host.startsWith("/") || Hosts.loopback(host);
-        return !host.startsWith("/") && addresses.meet(node, host)
-                || own && addresses.meet(node, admin.host());
+        return !host.startsWith("/") && addresses.sameHost(node, host)
+                || own && addresses.sameHost(node, admin.host());
     }
 
     private List<String> servers(Rows rows) {
@@ -263,7 +265,7 @@ public final class PgBouncerObserver implements PoolObserver {
      * Returns whether all of PgBouncer is paused. A {@code PAUSE} without a database name does not
      * appear in {@code SHOW DATABASES}.
      */
-    private boolean pausedAsAWhole(Session console) throws NodeException {
+    private boolean isFullyPaused(Session console) throws NodeException {
         Rows rows = console.query("SHOW STATE", timeout);
         for (int row = 0; row < rows.size(); row++) {
             List<@Nullable String> values = rows.values().get(row);
@@ -277,9 +279,9 @@ public final class PgBouncerObserver implements PoolObserver {
     private Session open() throws NodeException {
         Session kept = session;
         if (kept != null && kept.isOpen()) {
-            leaveIfEnding();
+            failIfShuttingDown();
             if (++polls % POLLS_PER_LOGIN == 0) {
-                leaveIfRefused();
+                failIfLoginRejected();
             }
             return kept;
         }
@@ -316,7 +318,7 @@ public final class PgBouncerObserver implements PoolObserver {
      * Returns whether this PgBouncer process shares its only listen address with other processes,
      * so that a connection may reach any of them.
      */
-    private static boolean shared(Map<String, String> settings) {
+    private static boolean sharesListenAddress(Map<String, String> settings) {
         return "1".equals(settings.get("so_reuseport"))
                 && !"0".equals(settings.getOrDefault("peer_id", "0"))
                 && !settings.getOrDefault("listen_addr", "").contains(",");
@@ -327,7 +329,7 @@ public final class PgBouncerObserver implements PoolObserver {
      * PgBouncer that is shutting down stops listening and waits for all clients to disconnect,
      * including this one. PgBouncer does not log the ping.
      */
-    private void leaveIfEnding() throws NodeException {
+    private void failIfShuttingDown() throws NodeException {
         try {
             dialer.ping(admin, login, timeout);
         } catch (NodeException e) {
@@ -342,7 +344,7 @@ public final class PgBouncerObserver implements PoolObserver {
      * unusable. A login that is merely slow is ignored, because it is no evidence about the
      * password.
      */
-    private void leaveIfRefused() throws NodeException {
+    private void failIfLoginRejected() throws NodeException {
         try {
             dialer.connect(admin, login, timeout).close();
         } catch (NodeException e) {

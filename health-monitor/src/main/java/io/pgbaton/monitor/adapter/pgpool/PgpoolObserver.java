@@ -58,7 +58,7 @@ public final class PgpoolObserver implements PoolObserver {
     }
 
     @Override
-    public PoolObserved look(String cluster, String vantage) {
+    public PoolObserved check(String cluster, String vantage) {
         try (Pcp talk = Pcp.open(pcp, user, ANSWER)) {
             return seen(cluster, vantage, talk.settings(), talk.primary());
         } catch (PcpFailure e) {
@@ -79,8 +79,8 @@ public final class PgpoolObserver implements PoolObserver {
         List<String> used =
                 backends.stream().filter(Backend::attached).map(Backend::endpoint).toList();
         List<String> remarks = new ArrayList<>();
-        settings.obstacle().ifPresent(remarks::add);
-        remarks.addAll(known.remarks());
+        settings.unmanageableReason().ifPresent(remarks::add);
+        remarks.addAll(known.problems());
         return observed(cluster, vantage, true, targets, used, null, remarks);
     }
 

@@ -117,7 +117,7 @@ public final class NodeObserver implements AutoCloseable {
         Readable readable = slow.readable();
         Rows rows = prepared.execute(to, ProbeQuery.sql(readable, full), timeout);
         if (full) {
-            slow = NodeStateReader.slow(rows);
+            slow = NodeStateReader.slowValues(rows);
             boolean gained = !slow.readable().equals(readable);
             nextFull = gained ? 0 : nanos.getAsLong() + FULL_EACH;
         }

@@ -35,7 +35,7 @@ final class NodeStateReader {
     }
 
     /** Returns the slowly changing values from the result of a full probe. */
-    static Slow slow(Rows rows) {
+    static Slow slowValues(Rows rows) {
         List<String> pending = new ArrayList<>();
         json(rows, "pending").forEach(name -> pending.add(name.asText()));
         return new Slow(

@@ -20,7 +20,7 @@ class ApplicationPoolsTest {
     @Test
     void shouldRememberARoleAndItsAddressAfterItsServerConnectionsEnd() {
         // Given
-        pools.polled(
+        pools.update(
                 shown("orders app 1 0"),
                 rows("database user state local_addr tls", "orders app idle 10.5.0.1 TLSv1.3"),
                 true,
@@ -70,10 +70,10 @@ class ApplicationPoolsTest {
         poll("orders app 1 0");
 
         // Then
-        assertThat(pools.missesLogin(shown("orders app 1 0"), now)).isFalse();
-        assertThat(pools.missesLogin(shown("orders app 0 0"), now)).isTrue();
-        assertThat(pools.missesLogin(shown("orders app 0 1"), now)).isFalse();
-        assertThat(pools.missesLogin(shown("orders app 0 0"), now.plusSeconds(60))).isFalse();
+        assertThat(pools.shouldPollAgain(shown("orders app 1 0"), now)).isFalse();
+        assertThat(pools.shouldPollAgain(shown("orders app 0 0"), now)).isTrue();
+        assertThat(pools.shouldPollAgain(shown("orders app 0 1"), now)).isFalse();
+        assertThat(pools.shouldPollAgain(shown("orders app 0 0"), now.plusSeconds(60))).isFalse();
     }
 
     @Test
@@ -98,7 +98,7 @@ class ApplicationPoolsTest {
      */
     private void poll(String... lines) {
         now = now.plusSeconds(1);
-        pools.polled(shown(lines), rows("database user"), keepsServers, now);
+        pools.update(shown(lines), rows("database user"), keepsServers, now);
     }
 
     private static Rows shown(String... lines) {

@@ -46,7 +46,7 @@ class PgBouncerObserverTest {
         PgBouncerObserver observer = observer("10.0.0.21");
 
         // When
-        PoolObserved seen = observer.look("c", "a");
+        PoolObserved seen = observer.check("c", "a");
 
         // Then
         assertThat(seen.targets()).containsOnlyKeys("orders");
@@ -63,7 +63,7 @@ class PgBouncerObserverTest {
     @Test
     void shouldReportEntriesThatPointToTheNodeOnPgBouncersOwnHost() {
         // When
-        PoolObserved seen = observer("10.0.0.1").look("c", "a");
+        PoolObserved seen = observer("10.0.0.1").check("c", "a");
 
         // Then
         assertThat(seen.remarks())
@@ -81,7 +81,7 @@ class PgBouncerObserverTest {
             value = {"0 | * | false", "2 | * | true", "2 | 10.0.0.21,10.0.0.32 | false"})
     void shouldReportOtherProcessesAtTheSameAddress(int peer, String addresses, boolean told) {
         // When
-        PoolObserved seen = observer("10.0.0.21", new Console(peer, addresses)).look("c", "a");
+        PoolObserved seen = observer("10.0.0.21", new Console(peer, addresses)).check("c", "a");
 
         // Then
         assertThat(String.valueOf(seen.remarks()).contains("other PgBouncer processes"))
@@ -100,7 +100,7 @@ class PgBouncerObserverTest {
         console.pool = "orders app %d %d %d".formatted(waiting, servers, seconds);
 
         // When
-        PoolObserved.Logins logins = observer("10.0.0.21", console).look("c", "a").logins();
+        PoolObserved.Logins logins = observer("10.0.0.21", console).check("c", "a").logins();
 
         // Then
         assertThat(logins != null).isEqualTo(told);
@@ -123,7 +123,7 @@ class PgBouncerObserverTest {
         console.most = most;
 
         // When
-        PoolObserved.Logins logins = observer("10.0.0.21", console).look("c", "a").logins();
+        PoolObserved.Logins logins = observer("10.0.0.21", console).check("c", "a").logins();
 
         // Then
         assertThat(logins != null && logins.outcome() == ProbeOutcome.ANSWERED).isEqualTo(full);
@@ -131,7 +131,7 @@ class PgBouncerObserverTest {
 
     @Test
     void shouldReportHowLongClientsMayQueue() {
-        assertThat(observer("10.0.0.21").look("c", "a").queryWaitMillis()).isEqualTo(7500);
+        assertThat(observer("10.0.0.21").check("c", "a").queryWaitMillis()).isEqualTo(7500);
     }
 
     @Test
@@ -147,12 +147,12 @@ class PgBouncerObserverTest {
                     return new Console(0, "*");
                 };
         PgBouncerObserver observer = observer("10.0.0.21", dialer);
-        assertThat(observer.look("c", "a").reachable()).isTrue();
+        assertThat(observer.check("c", "a").reachable()).isTrue();
 
         // When
         changed.set(true);
         List<PoolObserved> polls =
-                Stream.generate(() -> observer.look("c", "a")).limit(16).toList();
+                Stream.generate(() -> observer.check("c", "a")).limit(16).toList();
 
         // Then
         assertThat(polls.getFirst().reachable()).isTrue();

@@ -26,7 +26,7 @@ class HistoryJudgePropertyTest {
     @Property(tries = 200)
     void shouldAcceptEveryValidHistory(@ForAll long seed) {
         // Given
-        LawfulHistory history = new LawfulHistory(seed, LENGTH);
+        ValidHistory history = new ValidHistory(seed, LENGTH);
 
         // When
         HistoryJudgement judgement = HistoryJudge.judge(history.operations, history.finals);
@@ -40,7 +40,7 @@ class HistoryJudgePropertyTest {
     void shouldFindAPlantedLostWrite(
             @ForAll long seed, @ForAll @IntRange(min = 0, max = 1000) int pick) {
         // Given
-        LawfulHistory history = new LawfulHistory(seed, LENGTH);
+        ValidHistory history = new ValidHistory(seed, LENGTH);
         List<Append> appends = history.all(Append.class);
         Append victim = appends.get(pick % appends.size());
         victim.lists().forEach(list -> history.list(list).remove(victim.id()));
@@ -61,7 +61,7 @@ class HistoryJudgePropertyTest {
     void shouldFindAPlantedStaleRead(
             @ForAll long seed, @ForAll @IntRange(min = 0, max = 1000) int pick) {
         // Given
-        LawfulHistory history = new LawfulHistory(seed, LENGTH);
+        ValidHistory history = new ValidHistory(seed, LENGTH);
         List<Read> reads =
                 history.all(Read.class).stream()
                         .filter(read -> missable(read, history).isPresent())
@@ -87,7 +87,7 @@ class HistoryJudgePropertyTest {
     void shouldFindAPlantedViolationOfOrder(
             @ForAll long seed, @ForAll @IntRange(min = 0, max = 1000) int pick) {
         // Given
-        LawfulHistory history = new LawfulHistory(seed, LENGTH);
+        ValidHistory history = new ValidHistory(seed, LENGTH);
         List<Append> appends = history.all(Append.class);
         List<List<Append>> pairs = new ArrayList<>();
         for (Append one : appends) {
@@ -113,7 +113,7 @@ class HistoryJudgePropertyTest {
     void shouldFindAnAcknowledgementOfAnOldPrimary(
             @ForAll long seed, @ForAll @IntRange(min = 0, max = 1000) int pick) {
         // Given
-        LawfulHistory history = new LawfulHistory(seed, LENGTH);
+        ValidHistory history = new ValidHistory(seed, LENGTH);
         List<Append> appends = history.all(Append.class);
         Append first = appends.getFirst();
         List<Append> later = appends.stream().filter(first::precedes).toList();
@@ -138,7 +138,7 @@ class HistoryJudgePropertyTest {
     }
 
     /** Returns the last append that the given read saw and was required to see. */
-    private static Optional<Append> missable(Read read, LawfulHistory history) {
+    private static Optional<Append> missable(Read read, ValidHistory history) {
         return history.all(Append.class).stream()
                 .filter(append -> append.precedes(read))
                 .filter(append -> append.lists().stream().anyMatch(read.seen()::containsKey))

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * PostgreSQL connection parameters, resolved in the same order as in libpq: explicit parameters
- * first, then the service file, then the environment. {@code connect.node.TypedLogin} connects with
- * the result.
+ * first, then the service file, then the environment. {@code connect.node.ConnectionStringLogin}
+ * connects with the result.
  *
  * @param servers one or more servers; the host of each is the address to connect to: its {@code
  *     hostaddr}, its name, or a socket directory
@@ -58,7 +58,7 @@ public record ConnectionString(
      */
     public static ConnectionString of(Map<String, String> given, Map<String, String> environment) {
         Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-        Map<String, String> keywords = LibpqKeywords.checked(given);
+        Map<String, String> keywords = LibpqKeywords.validateAndNormalize(given);
         // Ignore empty values: an unset shell variable in a script must neither hide PGPASSWORD nor
         // weaken PGSSLMODE.
         keywords.entrySet()
@@ -111,7 +111,7 @@ public record ConnectionString(
             if (address.isEmpty()) {
                 servers.add(server(i + 1, host, port));
             } else if (host.isEmpty() || UnixSockets.isDirectory(host)) {
-                servers.add(at(numeric(address), port));
+                servers.add(addressOf(numeric(address), port));
             } else {
                 NodeAddress named = server(i + 1, host, port);
                 servers.add(new NodeAddress(named.node(), numeric(address), named.port()));
@@ -155,10 +155,10 @@ public record ConnectionString(
 
     private static NodeAddress server(int number, String host, int port) {
         if (host.isEmpty()) {
-            return at(UnixSockets.defaultDirectory(port), port);
+            return addressOf(UnixSockets.defaultDirectory(port), port);
         }
         if (UnixSockets.isDirectory(host)) {
-            return at(host, port);
+            return addressOf(host, port);
         }
         if (host.startsWith("@")) {
             throw new IllegalArgumentException(
@@ -173,7 +173,7 @@ public record ConnectionString(
         if (!read.scheme().isEmpty() || read.login() != null || !read.rest().isEmpty()) {
             throw noHost(number);
         }
-        return at(read.host(), read.port() < 0 ? port : read.port());
+        return addressOf(read.host(), read.port() < 0 ? port : read.port());
     }
 
     private static IllegalArgumentException noHost(int number) {
@@ -186,7 +186,7 @@ public record ConnectionString(
      * Returns the address of a server. Its name is the host, followed by the port if that is not
      * the default, or the path of its Unix-domain socket.
      */
-    public static NodeAddress at(String host, int port) {
+    public static NodeAddress addressOf(String host, int port) {
         if (UnixSockets.isDirectory(host)) {
             return new NodeAddress(UnixSockets.file(host, port).toString(), host, port);
         }

@@ -100,7 +100,7 @@ final class LibpqKeywords {
      *
      * @throws IllegalArgumentException for a parameter that is unknown or not supported
      */
-    static Map<String, String> checked(Map<String, String> given) {
+    static Map<String, String> validateAndNormalize(Map<String, String> given) {
         Map<String, String> keywords = new HashMap<>(given);
         if ("1".equals(keywords.remove("requiressl")) || keywords.remove("ssl", "true")) {
             keywords.merge(

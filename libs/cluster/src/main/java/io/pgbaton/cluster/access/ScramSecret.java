@@ -41,7 +41,7 @@ public record ScramSecret(String text) {
             byte[] key =
                     SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                             .generateSecret(
-                                    new PBEKeySpec(prepared(password), salt, iterations, KEY_BITS))
+                                    new PBEKeySpec(saslPrep(password), salt, iterations, KEY_BITS))
                             .getEncoded();
             Base64.Encoder base64 = Base64.getEncoder();
             return new ScramSecret(
@@ -60,7 +60,7 @@ public record ScramSecret(String text) {
      * Normalizes a password with SASLprep. As in PostgreSQL (pg_saslprep), a password that cannot
      * be normalized is used unchanged.
      */
-    private static char[] prepared(String password) {
+    private static char[] saslPrep(String password) {
         return StringPreparation.POSTGRESQL_PREPARATION.normalize(password.toCharArray());
     }
 

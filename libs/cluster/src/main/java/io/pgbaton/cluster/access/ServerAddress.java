@@ -66,7 +66,7 @@ public record ServerAddress(
      *
      * @throws IllegalArgumentException as {@link #parse} does, and for any other scheme
      */
-    public static ServerAddress http(String text) {
+    public static ServerAddress parseHttp(String text) {
         ServerAddress read = parse(text);
         return switch (read.scheme) {
             case "http", "https" -> read;
@@ -102,12 +102,12 @@ public record ServerAddress(
     }
 
     /** Returns the address of another path on the same server. */
-    public ServerAddress at(String path) {
+    public ServerAddress withPath(String path) {
         return new ServerAddress(scheme, login, host, port, path);
     }
 
     /** Returns whether a host is written as a numeric IP address, which needs no DNS lookup. */
-    public static boolean literal(String host) {
+    public static boolean isIpLiteral(String host) {
         return host.contains(":") || NUMERIC.matcher(host).matches();
     }
 

@@ -105,7 +105,8 @@ final class ServiceFile {
             throw new IllegalArgumentException(
                     "a service cannot refer to another service; remove the line");
         }
-        return LibpqKeywords.checked(Map.of(keyword, line.substring(line.indexOf('=') + 1)));
+        return LibpqKeywords.validateAndNormalize(
+                Map.of(keyword, line.substring(line.indexOf('=') + 1)));
     }
 
     private static List<String> lines(Path file) {

@@ -26,9 +26,9 @@ public record BackupRun(
         @Nullable Instant began,
         @Nullable Instant ended,
         @Nullable String answer,
-        @Nullable Proof proof,
+        @Nullable DrillResult proof,
         boolean incremental)
-        implements Order {
+        implements OperatorRequest {
 
     /** The author recorded for scheduled runs. */
     public static final String SCHEDULE = "schedule";
@@ -52,15 +52,16 @@ public record BackupRun(
      * @param lost the data loss (RPO) if the cluster had been destroyed when the drill started
      * @param took the recovery time, from the start of the restore until the copy accepted writes
      */
-    public record Proof(String backup, @Nullable Instant newest, Duration lost, Duration took) {}
+    public record DrillResult(
+            String backup, @Nullable Instant newest, Duration lost, Duration took) {}
 
     /** Creates a request for a restore drill or a full backup. */
-    public static BackupRun ask(String id, String author, Instant asked) {
-        return ask(id, author, asked, false);
+    public static BackupRun request(String id, String author, Instant asked) {
+        return request(id, author, asked, false);
     }
 
     /** Creates a request for a restore drill or a backup, which may be incremental. */
-    public static BackupRun ask(String id, String author, Instant asked, boolean incremental) {
+    public static BackupRun request(String id, String author, Instant asked, boolean incremental) {
         return new BackupRun(
                 id, author, asked, State.ASKED, 0, null, null, null, null, incremental);
     }
@@ -71,12 +72,12 @@ public record BackupRun(
     }
 
     @Override
-    public boolean tried() {
+    public boolean wasStarted() {
         return tries > 0;
     }
 
     @Override
-    public boolean over() {
+    public boolean hasEnded() {
         return state != State.ASKED && state != State.RUNNING;
     }
 
@@ -89,24 +90,24 @@ public record BackupRun(
     }
 
     /** Returns a copy of this run at the start of its next attempt. */
-    public BackupRun begun(Instant at) {
+    public BackupRun withNextAttempt(Instant at) {
         return new BackupRun(
                 id, author, asked, State.RUNNING, tries + 1, at, null, "begins", null, incremental);
     }
 
     /** Returns a copy of this run with a new description of its current activity. */
-    public BackupRun at(String doing) {
+    public BackupRun withActivity(String doing) {
         return new BackupRun(
                 id, author, asked, state, tries, began, ended, doing, proof, incremental);
     }
 
     /** Returns a copy of this run that is waiting for a retry after a failed attempt. */
-    public BackupRun again(Instant at, String why) {
+    public BackupRun awaitingRetry(Instant at, String why) {
         return new BackupRun(
                 id, author, asked, State.ASKED, tries, began, at, why, null, incremental);
     }
 
-    public BackupRun done(Instant at, String result, @Nullable Proof shown) {
+    public BackupRun done(Instant at, String result, @Nullable DrillResult shown) {
         return new BackupRun(
                 id, author, asked, State.DONE, tries, began, at, result, shown, incremental);
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record EpochRecord(
         Epoch epoch,
         Outcome outcome,
-        @Nullable DurabilityRule rule,
+        @Nullable QuorumRule rule,
         @Nullable Journal journal,
         List<String> toReclone) {
 
@@ -66,7 +66,8 @@ public record EpochRecord(
      * standby was repointed to it.
      */
     public boolean mayHaveAcknowledged() {
-        return rule != null && !(rule.synchronous() && journal != null && journal.unfollowed());
+        return rule != null
+                && !(rule.synchronous() && journal != null && journal.abandonedBeforeRepoint());
     }
 
     /**
@@ -77,7 +78,8 @@ public record EpochRecord(
      *
      * @param sealed the latest sealed epoch
      */
-    public static List<Journal.Candidate> mayGoOn(Collection<EpochRecord> epochs, Epoch sealed) {
+    public static List<Journal.Candidate> candidatesWithAllCommits(
+            Collection<EpochRecord> epochs, Epoch sealed) {
         List<Journal.Candidate> candidates = new ArrayList<>();
         List<EpochRecord> newestFirst =
                 epochs.stream()
@@ -87,7 +89,7 @@ public record EpochRecord(
                         .toList();
         for (EpochRecord record : newestFirst) {
             Journal ended = record.journal;
-            if (ended != null && !ended.ordered() && ended.candidate() != null) {
+            if (ended != null && !ended.forced() && ended.candidate() != null) {
                 candidates.add(ended.candidate());
             }
             if (record.mayHaveAcknowledged()) {
@@ -98,7 +100,7 @@ public record EpochRecord(
     }
 
     /** Returns a copy of this record with more nodes that must be recloned. */
-    public EpochRecord toReclone(Collection<String> nodes) {
+    public EpochRecord withNodesToReclone(Collection<String> nodes) {
         SortedSet<String> all = new TreeSet<>(toReclone);
         all.addAll(nodes);
         return new EpochRecord(epoch, outcome, rule, journal, List.copyOf(all));
@@ -108,7 +110,7 @@ public record EpochRecord(
      * Returns a copy of this record in which a node no longer needs a reclone, because it is back
      * on the sealed primary's timeline history.
      */
-    public EpochRecord recloned(String node) {
+    public EpochRecord withoutNodeToReclone(String node) {
         return new EpochRecord(
                 epoch,
                 outcome,

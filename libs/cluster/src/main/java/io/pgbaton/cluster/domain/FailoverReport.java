@@ -43,7 +43,7 @@ public record FailoverReport(
     }
 
     /** Returns the pre-flight checks that failed. */
-    public List<SwitchoverReport.Check> objections() {
+    public List<SwitchoverReport.Check> failedChecks() {
         return checks.stream().filter(check -> !check.passed()).toList();
     }
 }

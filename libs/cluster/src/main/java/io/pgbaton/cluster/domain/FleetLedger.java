@@ -36,7 +36,7 @@ public record FleetLedger(List<Entry> begun) {
      * Returns the clusters, other than the given one, that started a failover within the window
      * that ends now.
      */
-    public SortedSet<String> others(String cluster, Instant now, Duration window) {
+    public SortedSet<String> otherRecentClusters(String cluster, Instant now, Duration window) {
         SortedSet<String> others = new TreeSet<>();
         for (Entry entry : begun) {
             if (!entry.cluster().equals(cluster) && within(entry, now, window)) {
@@ -50,7 +50,7 @@ public record FleetLedger(List<Entry> begun) {
      * Returns a copy of this ledger with a failover that the cluster starts now, and without
      * expired entries.
      */
-    public FleetLedger with(String cluster, Instant now, Duration window) {
+    public FleetLedger withFailover(String cluster, Instant now, Duration window) {
         List<Entry> next = new ArrayList<>();
         begun.stream()
                 .filter(entry -> !entry.cluster().equals(cluster) && within(entry, now, window))

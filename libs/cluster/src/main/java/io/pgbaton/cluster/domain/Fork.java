@@ -25,7 +25,7 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * every complete record up to it. The WAL may be shorter, because a restart can discard a torn
      * last record, or longer, because a node killed in mid-promotion writes WAL of its own [T10].
      */
-    public boolean isReachedBy(Position log) {
+    public boolean isReachedBy(WalPosition log) {
         return log.history().timeline() == timeline && whole(log.end());
     }
 
@@ -33,8 +33,8 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * Returns whether a timeline history switches away from the fork's timeline, at or after the
      * fork.
      */
-    public boolean isLeftBy(TimelineHistory history) {
-        return history.leftAt(timeline).filter(this::whole).isPresent();
+    public boolean isBranchedFromBy(TimelineHistory history) {
+        return history.switchPoint(timeline).filter(this::whole).isPresent();
     }
 
     /**
@@ -43,8 +43,8 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * but at most the end of the last complete record that the candidate had when it was chosen.
      * Any WAL after that record may be the candidate's own.
      */
-    public Lsn sharedWith(TimelineHistory history) {
-        Lsn left = history.leftAt(timeline).orElse(lsn);
+    public Lsn lastCommonLsn(TimelineHistory history) {
+        Lsn left = history.switchPoint(timeline).orElse(lsn);
         Lsn end = replayed == null ? lsn : replayed;
         return left.atLeast(end) ? end : left;
     }

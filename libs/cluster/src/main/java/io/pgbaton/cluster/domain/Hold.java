@@ -27,12 +27,12 @@ public record Hold(
     }
 
     /** Returns whether this hold is active at the given time. */
-    public boolean inForce(Instant now) {
+    public boolean isActiveAt(Instant now) {
         return until == null || now.isBefore(until);
     }
 
     /** Returns a short description of this hold for messages. */
-    public String told() {
+    public String describe() {
         return "held by " + author + ": " + reason;
     }
 }

@@ -45,7 +45,7 @@ public record Identities(
         Map<String, NodeIdentity> all = new TreeMap<>(nodes);
         NodeIdentity before = all.put(node, identity);
         Map<String, Map<String, String>> kept = new TreeMap<>(routes);
-        if (before == null || !before.isReachedLike(identity)) {
+        if (before == null || !before.hasSameRoute(identity)) {
             kept.remove(node);
         }
         return new Identities(system, all, kept);
@@ -62,7 +62,7 @@ public record Identities(
     }
 
     /** Returns the identities and routes of the given nodes only. */
-    public Identities of(Collection<String> declared) {
+    public Identities restrictedTo(Collection<String> declared) {
         Map<String, NodeIdentity> kept = new TreeMap<>(nodes);
         kept.keySet().retainAll(declared);
         Identities result = new Identities(system, kept);

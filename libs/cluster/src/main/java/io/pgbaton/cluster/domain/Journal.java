@@ -45,7 +45,7 @@ public record Journal(
      * The name of the step that marks a forced failover. Its detail names the operator who
      * requested it.
      */
-    public static final String ORDERED = "ordered";
+    public static final String FORCED_STEP = "ordered";
 
     /**
      * The name of the step that marks an epoch as abandoned before any standby was repointed to its
@@ -80,7 +80,7 @@ public record Journal(
     }
 
     /** The node chosen for promotion. An epoch never has more than one (I10). */
-    public record Candidate(String node, DurabilityRule rule, Fork fork) {}
+    public record Candidate(String node, QuorumRule rule, Fork fork) {}
 
     /**
      * A completed step of the recovery.
@@ -119,7 +119,7 @@ public record Journal(
      * while a switchover is only preparing its nodes. They may continue as soon as the epoch is
      * sealed, even if the journal has not been seen closed yet.
      */
-    public boolean moves(Topology sealed) {
+    public boolean blocksClients(Topology sealed) {
         return !phase.terminal()
                 && phase != RecoveryPhase.PREPARING
                 && epoch.compareTo(sealed.epoch()) > 0;
@@ -131,7 +131,7 @@ public record Journal(
      * @throws IllegalStateException if the transition is not allowed, or the phase requires a
      *     candidate and none is chosen
      */
-    public Journal in(RecoveryPhase next) {
+    public Journal withPhase(RecoveryPhase next) {
         check(next);
         if (next.hasCandidate() && candidate == null) {
             throw new IllegalStateException(
@@ -141,7 +141,7 @@ public record Journal(
     }
 
     /** Returns a copy of this journal in phase {@code PROMOTING}, with the chosen candidate. */
-    public Journal choosing(Candidate chosen, Map<String, String> restore) {
+    public Journal withCandidate(Candidate chosen, Map<String, String> restore) {
         if (candidate != null) {
             throw new IllegalStateException("epoch " + epoch + " already has a candidate");
         }
@@ -164,7 +164,7 @@ public record Journal(
     }
 
     /** Returns a copy of this journal with one more completed step. */
-    public Journal with(Step step) {
+    public Journal withStep(Step step) {
         List<Step> all = new ArrayList<>(steps);
         all.add(step);
         return copy(token, phase, candidate, restoreCommands, all);
@@ -188,14 +188,14 @@ public record Journal(
     public Journal abandoned(Instant now) {
         Journal told =
                 phase == RecoveryPhase.PROMOTING
-                        ? with(
+                        ? withStep(
                                 new Step(
                                         UNFOLLOWED,
                                         now,
                                         0,
                                         "no standby was repointed to the candidate"))
                         : this;
-        return told.in(RecoveryPhase.ABANDONED);
+        return told.withPhase(RecoveryPhase.ABANDONED);
     }
 
     /**
@@ -203,7 +203,7 @@ public record Journal(
      * This is used when the recovery will never finish, because the other site has become active or
      * a higher epoch starts.
      */
-    public Journal left() {
+    public Journal abandonedFromAnyPhase() {
         return copy(token, RecoveryPhase.ABANDONED, candidate, restoreCommands, steps);
     }
 
@@ -211,7 +211,7 @@ public record Journal(
      * Returns whether the epoch was abandoned before {@link RecoveryPhase#SEALING}. In that case no
      * standby was repointed to its candidate, and none ever will be.
      */
-    public boolean unfollowed() {
+    public boolean abandonedBeforeRepoint() {
         return phase == RecoveryPhase.ABANDONED && has(UNFOLLOWED);
     }
 
@@ -219,20 +219,20 @@ public record Journal(
      * Returns whether an operator forced this recovery, possibly overriding voters that could not
      * be revoked.
      */
-    public boolean ordered() {
-        return has(ORDERED);
+    public boolean forced() {
+        return has(FORCED_STEP);
     }
 
     /**
      * Returns whether the other site may become active, in which case no node of this site may be
      * allowed to accept writes.
      */
-    public boolean gives() {
+    public boolean handingOverSite() {
         return has(GIVING) && !has(KEPT);
     }
 
     /** Returns whether this journal only waits for the baton from the other site. */
-    public boolean awaits() {
+    public boolean awaitingBaton() {
         return has(AWAITING) && !has(TAKING);
     }
 
@@ -244,7 +244,7 @@ public record Journal(
      * Returns why the switchover was aborted, from the latest {@link #GIVEN_UP} step that gives a
      * reason.
      */
-    public Optional<String> givenUpFor() {
+    public Optional<String> abortReason() {
         return steps.stream()
                 .filter(step -> step.name().equals(GIVEN_UP))
                 .map(Step::detail)
@@ -259,7 +259,7 @@ public record Journal(
      *
      * @param nodes all nodes of the cluster
      */
-    public SortedSet<String> promotedHere(Collection<String> nodes) {
+    public SortedSet<String> nodesThatMayHavePromotion(Collection<String> nodes) {
         SortedSet<String> promoted = new TreeSet<>();
         if (candidate == null) {
             return promoted;
@@ -281,7 +281,7 @@ public record Journal(
      *
      * @param sealed the current quorum rule, which a re-adopted primary keeps
      */
-    public Optional<DurabilityRule> markedBy(DurabilityRule sealed) {
+    public Optional<QuorumRule> markerRule(QuorumRule sealed) {
         return switch (phase) {
             case SEALING -> Optional.ofNullable(candidate).map(Candidate::rule);
             case READOPTING -> Optional.of(sealed);

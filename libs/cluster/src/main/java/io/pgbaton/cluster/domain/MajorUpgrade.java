@@ -43,7 +43,7 @@ public record MajorUpgrade(
         State state,
         @Nullable String answer,
         @Nullable List<String> agreed)
-        implements Order {
+        implements OperatorRequest {
 
     /**
      * The setting that records which upgrade request produced a data directory. Clones of that
@@ -88,7 +88,7 @@ public record MajorUpgrade(
     }
 
     /** Creates a new upgrade request, for which no work has been done yet. */
-    public static MajorUpgrade begun(
+    public static MajorUpgrade request(
             String id,
             String author,
             Instant asked,
@@ -120,12 +120,12 @@ public record MajorUpgrade(
     }
 
     @Override
-    public boolean over() {
+    public boolean hasEnded() {
         return state == State.OVER;
     }
 
     /** Returns the major version of the inactive side. */
-    public int other() {
+    public int inactiveVersion() {
         return moved ? from : to;
     }
 
@@ -133,13 +133,16 @@ public record MajorUpgrade(
      * Returns why the upgrade blocks a switchover to another primary; empty if it does not. A
      * failover ignores this, and the inactive side must then be rebuilt.
      */
-    public Optional<String> binds() {
+    public Optional<String> switchoverBlocker() {
         return switch (state) {
             case LOST, REMOVING, OVER -> Optional.empty();
             case BUILDING, FOLLOWING, ASKED, EXCHANGED ->
                     Optional.of(
                             "the PostgreSQL %d servers can replicate only from %s, and a new primary would make them unusable; end the upgrade first: pgbaton major-upgrade %s"
-                                    .formatted(other(), publisher, moved ? "finish" : "cancel"));
+                                    .formatted(
+                                            inactiveVersion(),
+                                            publisher,
+                                            moved ? "finish" : "cancel"));
         };
     }
 
@@ -148,13 +151,13 @@ public record MajorUpgrade(
      * old version is active, the new servers are removed and must be rebuilt. If the new version is
      * active, a switchback is no longer possible.
      */
-    public MajorUpgrade left(String why) {
+    public MajorUpgrade withInactiveSideLost(String why) {
         return moved
-                ? in(
+                ? withState(
                         State.LOST,
                         why
                                 + "; a switchback is no longer possible, so run pgbaton major-upgrade finish")
-                : in(State.REMOVING, why + "; start the upgrade again");
+                : withState(State.REMOVING, why + "; start the upgrade again");
     }
 
     /**
@@ -163,7 +166,7 @@ public record MajorUpgrade(
      * @param who the operator who requests the switch
      * @param differs the names of the accepted differences between the sides
      */
-    public MajorUpgrade ordered(String who, List<String> differs) {
+    public MajorUpgrade withSwitchRequested(String who, List<String> differs) {
         return new MajorUpgrade(
                 id,
                 who,
@@ -182,25 +185,25 @@ public record MajorUpgrade(
     }
 
     /** Returns a phrase that says who requested the switch and which differences they accepted. */
-    public String wish() {
-        return "requested by " + orderer();
+    public String switchReason() {
+        return "requested by " + requesterDescription();
     }
 
     /** Returns the operator's name, followed by the differences that they accepted, if any. */
-    public String orderer() {
+    public String requesterDescription() {
         return agreed().isEmpty()
                 ? author
                 : author + ", who accepted these differences: " + String.join(", ", agreed());
     }
 
     /** Returns a copy of this request with a new state and status message. */
-    public MajorUpgrade in(State next, @Nullable String told) {
+    public MajorUpgrade withState(State next, @Nullable String told) {
         return with(file, first, publisher, copy, end, moved, next, told);
     }
 
     /** Returns a copy of this request that reports that a step has failed and is being retried. */
     public MajorUpgrade retrying(@Nullable String cause) {
-        return in(state, RETRYING + cause);
+        return withState(state, RETRYING + cause);
     }
 
     /** Returns a description of the failure if a step is being retried. */
@@ -224,7 +227,7 @@ public record MajorUpgrade(
      * Returns a copy of this request after the active side has created the replication slots for a
      * copy of the data.
      */
-    public MajorUpgrade copied(String made, Lsn replayed) {
+    public MajorUpgrade withCopySlots(String made, Lsn replayed) {
         return with(file, first, publisher, made, replayed, moved, state, answer);
     }
 
@@ -234,7 +237,7 @@ public record MajorUpgrade(
      * @param left the cluster file of the previously active side
      * @param since the LSN from which the previously active side must replicate
      */
-    public MajorUpgrade exchanged(String left, Lsn since, String told) {
+    public MajorUpgrade withSidesSwitched(String left, Lsn since, String told) {
         return with(left, publisher, first, copy, since, !moved, State.EXCHANGED, told);
     }
 
@@ -265,43 +268,45 @@ public record MajorUpgrade(
     }
 
     /** Returns the {@code major-upgrade} subcommand that performs the next switch. */
-    public String step() {
+    public String switchCommand() {
         return moved ? "switchback" : "switchover";
     }
 
     /** Returns the major version of the active side. */
-    public int serves() {
+    public int activeVersion() {
         return moved ? to : from;
     }
 
     /** Returns a short description of the upgrade's progress for operators. */
-    public String told() {
+    public String describe() {
         String last = answer == null ? "" : "; " + message();
         return switch (state) {
             case BUILDING ->
                     "PostgreSQL %d is active, and the servers for %d are being created%s"
-                            .formatted(serves(), other(), last);
+                            .formatted(activeVersion(), inactiveVersion(), last);
             case FOLLOWING ->
                     "PostgreSQL %d is active, and %d replicates from it; %s%s"
                             .formatted(
-                                    serves(),
-                                    other(),
+                                    activeVersion(),
+                                    inactiveVersion(),
                                     moved
                                             ? "run pgbaton major-upgrade switchback to return to the old version, or finish to remove it"
                                             : "run pgbaton major-upgrade switchover to activate the new version",
                                     last);
-            case ASKED -> "a switch to PostgreSQL %d has been requested".formatted(other());
+            case ASKED ->
+                    "a switch to PostgreSQL %d has been requested".formatted(inactiveVersion());
             case EXCHANGED ->
                     "PostgreSQL %d is active, and %d is being set up to replicate from it%s"
-                            .formatted(serves(), other(), last);
+                            .formatted(activeVersion(), inactiveVersion(), last);
             case LOST ->
                     "PostgreSQL %d is active, and the other version can no longer take over%s"
-                            .formatted(serves(), last);
+                            .formatted(activeVersion(), last);
             case REMOVING ->
                     "PostgreSQL %d is active, and the servers for %d are being removed%s"
-                            .formatted(serves(), other(), last);
+                            .formatted(activeVersion(), inactiveVersion(), last);
             case OVER ->
-                    "PostgreSQL %d is active; the upgrade has ended%s".formatted(serves(), last);
+                    "PostgreSQL %d is active; the upgrade has ended%s"
+                            .formatted(activeVersion(), last);
         };
     }
 }

@@ -28,12 +28,12 @@ public record NodeIdentity(
     }
 
     /** Returns a copy of this identity that records the given server as rejected. */
-    public NodeIdentity rejecting(ServerInstance other) {
+    public NodeIdentity withRejected(ServerInstance other) {
         return new NodeIdentity(host, port, server, proof, at, other.startedMicros());
     }
 
     /** Returns whether both servers were reached by the same host, numeric address and port. */
-    boolean isReachedLike(NodeIdentity other) {
+    boolean hasSameRoute(NodeIdentity other) {
         return host.equals(other.host)
                 && port == other.port
                 && server != null

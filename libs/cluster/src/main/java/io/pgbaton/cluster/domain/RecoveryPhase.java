@@ -60,8 +60,8 @@ public enum RecoveryPhase {
     }
 
     /** Returns whether the given phase can still be reached from this one. */
-    public boolean leadsTo(RecoveryPhase later) {
-        return next().contains(later) || next().stream().anyMatch(phase -> phase.leadsTo(later));
+    public boolean canReach(RecoveryPhase later) {
+        return next().contains(later) || next().stream().anyMatch(phase -> phase.canReach(later));
     }
 
     /** Returns whether the recovery has ended in this phase. */

@@ -52,14 +52,14 @@ public record Rejoin(
     public record Lost(int timeline, Lsn from, Lsn to, long transactions) {
 
         /** Returns the size of the discarded WAL in bytes. */
-        public long size() {
+        public long discardedBytes() {
             return Math.max(0, to.bytes() - from.bytes());
         }
 
         @Override
         public String toString() {
             return "%d transactions in %d bytes, from %s to %s on timeline %d"
-                    .formatted(transactions, size(), from, to, timeline);
+                    .formatted(transactions, discardedBytes(), from, to, timeline);
         }
     }
 
@@ -71,7 +71,7 @@ public record Rejoin(
      * Returns a copy of this record after an operator has acknowledged the saved copy of the old
      * data.
      */
-    public Rejoin seenTo() {
+    public Rejoin acknowledged() {
         return new Rejoin(node, epoch, how, lost, at, told, null);
     }
 }

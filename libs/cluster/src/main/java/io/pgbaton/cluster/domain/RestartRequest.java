@@ -23,8 +23,8 @@ public record RestartRequest(
         Instant asked,
         State state,
         @Nullable String answer,
-        List<Stop> stops)
-        implements Order {
+        List<RestartStep> stops)
+        implements OperatorRequest {
 
     /** The state of a rolling restart. */
     public enum State {
@@ -51,20 +51,20 @@ public record RestartRequest(
      * @param pending the settings that require the restart
      * @param since when the current step started; null before the first step
      */
-    public record Stop(
+    public record RestartStep(
             String node, boolean moves, List<String> pending, Step step, @Nullable Instant since) {
 
-        public Stop {
+        public RestartStep {
             pending = List.copyOf(pending);
         }
 
         /** Creates the entry for a node whose restart has not started yet. */
-        public static Stop waiting(String node, boolean moves, List<String> pending) {
-            return new Stop(node, moves, pending, Step.WAITS, null);
+        public static RestartStep waiting(String node, boolean moves, List<String> pending) {
+            return new RestartStep(node, moves, pending, Step.WAITS, null);
         }
 
-        Stop in(Step next, Instant now) {
-            return new Stop(node, moves, pending, next, now);
+        RestartStep in(Step next, Instant now) {
+            return new RestartStep(node, moves, pending, next, now);
         }
     }
 
@@ -82,7 +82,7 @@ public record RestartRequest(
     }
 
     /** Creates a new rolling restart request. */
-    public static RestartRequest ask(
+    public static RestartRequest request(
             String id, String author, @Nullable String node, boolean dryRun, Instant now) {
         return new RestartRequest(id, author, node, dryRun, now, State.ASKED, null, List.of());
     }
@@ -93,12 +93,12 @@ public record RestartRequest(
     }
 
     @Override
-    public boolean over() {
+    public boolean hasEnded() {
         return state != State.ASKED && state != State.RUNNING;
     }
 
     /** Returns the node that is being restarted or is next; empty if none remains. */
-    public Optional<Stop> current() {
+    public Optional<RestartStep> current() {
         return stops.stream().filter(stop -> stop.step() != Step.BACK).findFirst();
     }
 
@@ -106,7 +106,7 @@ public record RestartRequest(
      * Returns a copy of this request with its list of nodes to restart. The copy is running, or
      * finished if it is a dry run.
      */
-    public RestartRequest planned(List<Stop> plan) {
+    public RestartRequest withPlan(List<RestartStep> plan) {
         return new RestartRequest(
                 id,
                 author,
@@ -122,9 +122,10 @@ public record RestartRequest(
      * Returns a copy of this request with the current node at the given step. The request is done
      * once the last node is back in sync.
      */
-    public RestartRequest stepped(Step next, Instant now) {
-        Stop current = current().orElseThrow();
-        List<Stop> all = stops.stream().map(s -> s.equals(current) ? s.in(next, now) : s).toList();
+    public RestartRequest withStep(Step next, Instant now) {
+        RestartStep current = current().orElseThrow();
+        List<RestartStep> all =
+                stops.stream().map(s -> s.equals(current) ? s.in(next, now) : s).toList();
         boolean last = all.stream().allMatch(stop -> stop.step() == Step.BACK);
         return new RestartRequest(
                 id, author, node, dryRun, asked, last ? State.DONE : state, null, all);

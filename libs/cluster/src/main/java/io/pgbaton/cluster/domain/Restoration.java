@@ -38,8 +38,8 @@ public record Restoration(
         boolean discard,
         State state,
         @Nullable String answer,
-        List<Detour> detours)
-        implements Order {
+        List<DiscardedPeriod> detours)
+        implements OperatorRequest {
 
     /**
      * The setting that records which restore request produced a data directory. Clones of that
@@ -51,7 +51,7 @@ public record Restoration(
      * The epoch after a restore is rounded up to a multiple of this number, so that it is also
      * above epochs of which neither etcd nor any surviving node has a record.
      */
-    private static final long LEAP = 1000;
+    private static final long EPOCH_ROUNDING = 1000;
 
     /** The state of an in-place restore. */
     public enum State {
@@ -77,8 +77,8 @@ public record Restoration(
      *
      * @param newest the highest known epoch
      */
-    public static Promise above(Epoch newest) {
-        return new Promise(new Epoch((newest.number() / LEAP + 1) * LEAP), 0);
+    public static Promise promiseAbove(Epoch newest) {
+        return new Promise(new Epoch((newest.number() / EPOCH_ROUNDING + 1) * EPOCH_ROUNDING), 0);
     }
 
     @Override
@@ -87,7 +87,7 @@ public record Restoration(
     }
 
     @Override
-    public boolean over() {
+    public boolean hasEnded() {
         return state != State.RUNNING;
     }
 
@@ -105,13 +105,13 @@ public record Restoration(
             return sealed;
         }
         return newest.detours.stream()
-                .filter(detour -> detour.has(moment))
+                .filter(detour -> detour.contains(moment))
                 .findFirst()
-                .map(Detour::timeline)
+                .map(DiscardedPeriod::timeline)
                 .orElse(sealed);
     }
 
-    public Restoration saying(@Nullable String told) {
+    public Restoration withStatus(@Nullable String told) {
         return in(state, told, gone, discard, detours);
     }
 
@@ -119,7 +119,7 @@ public record Restoration(
      * Returns a copy of this request with additional confirmations from the operator: more nodes
      * that are no longer running, and whether old data may be deleted.
      */
-    public Restoration allowing(Set<String> more, boolean deletes) {
+    public Restoration withConfirmations(Set<String> more, boolean deletes) {
         Set<String> all = new TreeSet<>(gone);
         all.addAll(more);
         return in(state, answer, all, discard || deletes, detours);
@@ -133,9 +133,9 @@ public record Restoration(
      * Returns a copy of this request after the cluster has resumed service with the restored data.
      */
     public Restoration done(String told, Instant now) {
-        List<Detour> all = new ArrayList<>(detours);
+        List<DiscardedPeriod> all = new ArrayList<>(detours);
         if (until != null && replaced > 0) {
-            all.add(new Detour(replaced, until, now));
+            all.add(new DiscardedPeriod(replaced, until, now));
         }
         return in(State.DONE, told, gone, discard, all);
     }
@@ -145,7 +145,7 @@ public record Restoration(
             @Nullable String told,
             Set<String> off,
             boolean deletes,
-            List<Detour> given) {
+            List<DiscardedPeriod> given) {
         return new Restoration(
                 id, author, asked, until, timeline, replaced, source, promise, off, deletes, next,
                 told, given);

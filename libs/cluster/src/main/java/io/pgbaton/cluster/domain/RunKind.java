@@ -12,7 +12,7 @@ public enum RunKind {
     }
 
     /** Returns the name of this kind of job, which is used in messages and in etcd keys. */
-    public String word() {
+    public String label() {
         return word;
     }
 }

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public record SiteRecord(
         Epoch replacedIn,
         Map<String, String> witnesses,
-        Map<String, Left> left,
+        Map<String, BranchPoint> left,
         Map<String, Rejoin.How> astray) {
     /** The record of a site that has not recorded anything yet. */
     public static final SiteRecord NONE = new SiteRecord(Epoch.NONE, Map.of(), Map.of(), Map.of());
@@ -32,7 +32,7 @@ public record SiteRecord(
      * @param epoch the other site's epoch in which this site became the standby site
      * @param forced true unless this site is known to have handed over in a planned site switchover
      */
-    public record Left(Epoch epoch, Fork fork, boolean forced) {}
+    public record BranchPoint(Epoch epoch, Fork fork, boolean forced) {}
 
     public SiteRecord {
         witnesses = Collections.unmodifiableSortedMap(new TreeMap<>(witnesses));
@@ -52,8 +52,8 @@ public record SiteRecord(
      * Returns a copy of this record with a branch point for the given nodes. A node that has not
      * rejoined since an earlier change of site keeps its earlier branch point.
      */
-    public SiteRecord leaving(Collection<String> nodes, Left where) {
-        Map<String, Left> all = new TreeMap<>(left);
+    public SiteRecord withBranchPoint(Collection<String> nodes, BranchPoint where) {
+        Map<String, BranchPoint> all = new TreeMap<>(left);
         nodes.forEach(node -> all.putIfAbsent(node, where));
         return new SiteRecord(replacedIn, witnesses, all, astray);
     }
@@ -66,8 +66,8 @@ public record SiteRecord(
      * Returns a copy of this record after the given nodes have rejoined the active site's timeline
      * history.
      */
-    public SiteRecord returned(Collection<String> nodes) {
-        Map<String, Left> away = new TreeMap<>(left);
+    public SiteRecord withRejoined(Collection<String> nodes) {
+        Map<String, BranchPoint> away = new TreeMap<>(left);
         away.keySet().removeAll(nodes);
         return new SiteRecord(replacedIn, witnesses, away, astray);
     }
@@ -76,7 +76,7 @@ public record SiteRecord(
      * Returns where the other site branched off the timeline history that this node may still be
      * on; empty if the node has rejoined.
      */
-    public Optional<Left> leftBehind(String node) {
+    public Optional<BranchPoint> branchPoint(String node) {
         return Optional.ofNullable(left.get(node));
     }
 

@@ -112,7 +112,7 @@ public record SiteReport(
     }
 
     /** Returns whether this report is recent enough to describe the current state. */
-    public boolean holds(Instant now) {
+    public boolean validAt(Instant now) {
         return now.isBefore(at.plus(HOLDS));
     }
 
@@ -120,15 +120,15 @@ public record SiteReport(
      * Returns the replication lag of the standby site according to this report. For a stale report,
      * the lag is counted up to now.
      */
-    public Optional<Duration> behind(Instant now) {
+    public Optional<Duration> standbySiteLag(Instant now) {
         return Optional.ofNullable(completeUntil)
-                .map(until -> Duration.between(until, holds(now) ? at : now))
+                .map(until -> Duration.between(until, validAt(now) ? at : now))
                 .map(age -> age.isNegative() ? Duration.ZERO : age);
     }
 
     /** Returns a summary of this report in one or two sentences. */
-    public String told(Instant now) {
-        if (!holds(now)) {
+    public String describe(Instant now) {
+        if (!validAt(now)) {
             return "The state of the sites is unknown: no failover-coordinator of site %s has reported it since %s."
                     .formatted(here, at.truncatedTo(ChronoUnit.SECONDS));
         }
@@ -172,7 +172,7 @@ public record SiteReport(
                 : "its data is complete up to %s, %d s behind"
                         .formatted(
                                 completeUntil.truncatedTo(ChronoUnit.SECONDS),
-                                behind(now).orElseThrow().toSeconds());
+                                standbySiteLag(now).orElseThrow().toSeconds());
     }
 
     /**
@@ -182,7 +182,7 @@ public record SiteReport(
     public boolean writable(String primary, Instant now) {
         return role == Role.SERVES
                 || (role == Role.FOLLOWS
-                        && holds(now)
+                        && validAt(now)
                         && nodes.stream()
                                 .anyMatch(line -> line.node().equals(primary) && line.writable()));
     }

@@ -37,7 +37,7 @@ public final class SlotNames {
      * Returns the name of the slot that retains WAL for a delayed standby, whichever node is
      * promoted next.
      */
-    public static String delayed(String node) {
+    public static String forDelayedStandby(String node) {
         return DELAYED + suffix(node);
     }
 

@@ -20,7 +20,7 @@ public record StandbyNames(String value) {
      * The value for standbys, which no node can satisfy. It is set in advance, so that a promoted
      * standby never acknowledges a commit by itself (I6).
      */
-    public static final StandbyNames NONE = any(1, List.of("pgbaton_none"));
+    public static final StandbyNames UNSATISFIABLE = any(1, List.of("pgbaton_none"));
 
     /**
      * The empty value, with which no commit waits for a standby. It is used only on a primary whose

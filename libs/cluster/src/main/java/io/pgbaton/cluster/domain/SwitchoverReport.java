@@ -38,7 +38,7 @@ public record SwitchoverReport(String from, @Nullable String to, List<Check> che
     }
 
     /** Returns the pre-flight checks that failed. */
-    public List<Check> objections() {
+    public List<Check> failedChecks() {
         return checks.stream().filter(check -> !check.passed()).toList();
     }
 

@@ -37,7 +37,7 @@ public record SwitchoverRequest(
         @Nullable SwitchoverReport report,
         @Nullable String because,
         @Nullable Drain drain)
-        implements Order {
+        implements OperatorRequest {
 
     /**
      * The options for transactions that are running on the primary when a switchover starts.
@@ -83,7 +83,7 @@ public record SwitchoverRequest(
     }
 
     /** Creates a new switchover request from an operator. */
-    public static SwitchoverRequest ask(
+    public static SwitchoverRequest request(
             String id,
             String author,
             @Nullable String to,
@@ -121,7 +121,7 @@ public record SwitchoverRequest(
      * Returns a copy of this request with the given options for running transactions, or with none
      * if null.
      */
-    public SwitchoverRequest draining(@Nullable Drain options) {
+    public SwitchoverRequest withDrainOptions(@Nullable Drain options) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
                 options);
@@ -132,7 +132,7 @@ public record SwitchoverRequest(
      * pre-flight report and is waiting for transactions to end, which can still be canceled.
      */
     @Override
-    public boolean tried() {
+    public boolean wasStarted() {
         return !waiting() || report != null;
     }
 
@@ -142,7 +142,7 @@ public record SwitchoverRequest(
     }
 
     @Override
-    public boolean over() {
+    public boolean hasEnded() {
         return state.over();
     }
 
@@ -174,7 +174,7 @@ public record SwitchoverRequest(
     }
 
     /** Returns a copy of this request that has ended before anything was changed. */
-    public SwitchoverRequest answered(
+    public SwitchoverRequest endedWithoutChange(
             State end, @Nullable String why, @Nullable SwitchoverReport preflight) {
         check(State.ASKED);
         return with(end, null, why, preflight);

@@ -46,7 +46,7 @@ public record TimelineHistory(int timeline, List<Switch> switches) {
      * Returns the LSN at which this history switched away from the given timeline; empty if it did
      * not.
      */
-    public Optional<Lsn> leftAt(int ancestor) {
+    public Optional<Lsn> switchPoint(int ancestor) {
         return switches.stream().filter(s -> s.timeline() == ancestor).map(Switch::at).findFirst();
     }
 
@@ -55,10 +55,10 @@ public record TimelineHistory(int timeline, List<Switch> switches) {
      * <em>judging by the numbers only</em>. Two nodes can each create a timeline with the same
      * number [V11], so the numbers alone never prove that they share a history (I13).
      */
-    public boolean reaches(int ancestor, Lsn end) {
+    public boolean includesPosition(int ancestor, Lsn end) {
         if (ancestor == timeline) {
             return true;
         }
-        return leftAt(ancestor).map(at -> at.atLeast(end)).orElse(false);
+        return switchPoint(ancestor).map(at -> at.atLeast(end)).orElse(false);
     }
 }

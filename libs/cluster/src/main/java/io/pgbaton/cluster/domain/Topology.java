@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public record Topology(
         Epoch epoch,
         String primary,
-        DurabilityRule rule,
-        @Nullable DurabilityRule pending,
+        QuorumRule rule,
+        @Nullable QuorumRule pending,
         int timeline,
         Instant since,
         String why) {
@@ -31,7 +31,7 @@ public record Topology(
     /**
      * Returns the current quorum rule and the pending one, if any. A recovery must satisfy both.
      */
-    public List<DurabilityRule> rules() {
+    public List<QuorumRule> rules() {
         return pending == null ? List.of(rule) : List.of(rule, pending);
     }
 
@@ -43,12 +43,12 @@ public record Topology(
     }
 
     /** Returns a copy of this topology with the given pending quorum rule, or with none if null. */
-    public Topology withPending(@Nullable DurabilityRule next) {
+    public Topology withPending(@Nullable QuorumRule next) {
         return new Topology(epoch, primary, rule, next, timeline, since, why);
     }
 
     /** Returns a copy of this topology with a new current quorum rule and no pending one. */
-    public Topology withRule(DurabilityRule next, String reason) {
+    public Topology withRule(QuorumRule next, String reason) {
         return new Topology(epoch, primary, next, null, timeline, since, reason);
     }
 }

@@ -26,7 +26,7 @@ final class BackupReader {
                 } catch (DateTimeException e) {
                     throw new ScalarReader.Refused(
                             "\""
-                                    + ScalarReader.shown(value)
+                                    + ScalarReader.abbreviate(value)
                                     + "\" is not a valid time zone; use a name such as Europe/Berlin or UTC");
                 }
             };
@@ -49,7 +49,7 @@ final class BackupReader {
         Backup.Engine engine = section.required("engine", Backup.Engine.PGBACKREST, ENGINE);
         boolean files = engine == Backup.Engine.PGBACKREST;
         if (!files) {
-            refuseWhatNeedsFiles(section);
+            rejectUnsupportedByWalG(section);
         }
         Schedule incremental =
                 files && section.has("incremental")
@@ -67,7 +67,7 @@ final class BackupReader {
                                 : Backup.Source.PRIMARY,
                         section.has("drills") ? drills : null,
                         section.optional("keep", 7, ScalarReader.integer(1, 9999)));
-        section.end();
+        section.reportUnknownKeys();
         return backup;
     }
 
@@ -75,11 +75,11 @@ final class BackupReader {
      * Rejects the options that WAL-G cannot support. It copies over the replication protocol, which
      * sends a full backup of the primary.
      */
-    private static void refuseWhatNeedsFiles(Section section) {
-        section.foreign(
+    private static void rejectUnsupportedByWalG(Section section) {
+        section.rejectInapplicable(
                 "incremental",
                 "pgbaton takes only full backups with WAL-G; remove the key, or use engine: pgbackrest");
-        section.foreign(
+        section.rejectInapplicable(
                 "from",
                 "pgbaton backs up only the primary with WAL-G; remove the key, or use engine: pgbackrest");
     }
@@ -92,7 +92,7 @@ final class BackupReader {
             } catch (IllegalArgumentException e) {
                 throw new ScalarReader.Refused(
                         "\""
-                                + ScalarReader.shown(value)
+                                + ScalarReader.abbreviate(value)
                                 + "\" is not a valid cron schedule; specify minute, hour, day of month, month and day of"
                                 + " week, for example \""
                                 + DAILY

@@ -88,7 +88,7 @@ public record ClusterSpec(
          * Returns whether the nodes are discovered from the engine instead of being listed in the
          * cluster file.
          */
-        public boolean findsNodes() {
+        public boolean discoversNodes() {
             return findsNodes;
         }
     }
@@ -372,7 +372,7 @@ public record ClusterSpec(
          * Returns whether several clusters can share one pool of this type, each with its own
          * databases.
          */
-        public boolean shared() {
+        public boolean shareable() {
             return shared;
         }
     }
@@ -421,7 +421,7 @@ public record ClusterSpec(
      * Returns the nodes of the other site. They are never voters at this site, and nothing waits
      * for them.
      */
-    public List<Node> farNodes() {
+    public List<Node> remoteNodes() {
         return sites == null ? List.of() : sites.far();
     }
 
@@ -431,8 +431,8 @@ public record ClusterSpec(
     }
 
     /** Returns whether the named node is at the other site. */
-    public boolean isFar(String node) {
-        return farNodes().stream().anyMatch(far -> far.name().equals(node));
+    public boolean isRemote(String node) {
+        return remoteNodes().stream().anyMatch(far -> far.name().equals(node));
     }
 
     /** Returns the pool with the given name, if there is one. */
@@ -457,6 +457,6 @@ public record ClusterSpec(
 
     /** Returns the lowest epoch above the given one that this site may start. */
     public Epoch epochAfter(Epoch epoch) {
-        return sites == null ? epoch.next() : sites.after(epoch);
+        return sites == null ? epoch.next() : sites.nextEpochAfter(epoch);
     }
 }

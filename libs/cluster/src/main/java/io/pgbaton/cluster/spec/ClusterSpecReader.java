@@ -54,7 +54,7 @@ public final class ClusterSpecReader {
      *     manage it
      * @throws InvalidSpec if the file is invalid nevertheless
      */
-    public static ClusterSpec stored(String yaml) throws InvalidSpec {
+    public static ClusterSpec readStored(String yaml) throws InvalidSpec {
         return read(yaml, new Problems("the stored cluster file", true));
     }
 
@@ -95,7 +95,8 @@ public final class ClusterSpecReader {
             problems.add(
                     1,
                     "",
-                    "is not valid YAML: " + ScalarReader.shown(String.valueOf(e.getMessage())));
+                    "is not valid YAML: "
+                            + ScalarReader.abbreviate(String.valueOf(e.getMessage())));
         }
         return null;
     }
@@ -103,12 +104,12 @@ public final class ClusterSpecReader {
     private ClusterSpec document(Node root) {
         Section document = Section.of(root, "", problems);
         document.required("apiVersion", "", constant("pgbaton.io/v1"));
-        document.required("kind", "", DocumentKind.CLUSTER.reading());
+        document.required("kind", "", DocumentKind.CLUSTER.reader());
         Section metadata = document.requiredSection("metadata");
         String name = metadata.required("name", "", ValueSyntax.NAME);
-        metadata.end();
+        metadata.reportUnknownKeys();
         ClusterSpec spec = spec(name, document.requiredSection("spec"));
-        document.end();
+        document.reportUnknownKeys();
         return spec;
     }
 
@@ -149,8 +150,8 @@ public final class ClusterSpecReader {
                         Reads.read(section),
                         null,
                         allowedDifferences(section));
-        section.end();
-        return sites.seenFromHere(spec);
+        section.reportUnknownKeys();
+        return sites.validatedLocalView(spec);
     }
 
     private ClusterSpec.Durability durability(Section spec, List<ClusterSpec.Node> nodes) {
@@ -166,16 +167,16 @@ public final class ClusterSpecReader {
                                 "whenShort",
                                 ClusterSpec.WhenShort.BLOCK,
                                 ScalarReader.oneOf(ClusterSpec.WhenShort.class, Map.of())));
-        section.end();
+        section.reportUnknownKeys();
         int n = durability.synchronousStandbys();
         long promotable = nodes.stream().filter(ClusterSpec.Node::promotable).count();
         if (n == 0 && durability.whenShort() == ClusterSpec.WhenShort.BLOCK) {
-            section.refuse(
+            section.reportProblem(
                     "synchronousStandbys",
                     "0 acknowledges commits that no standby has, so a failover may lose them;"
                             + " use at least 1, or accept the data loss with whenShort: degrade");
         } else if (promotable >= 2 && n > promotable - 1) {
-            section.refuse(
+            section.reportProblem(
                     "synchronousStandbys",
                     n
                             + " standbys must acknowledge each commit, but besides the primary only "
@@ -194,7 +195,7 @@ public final class ClusterSpecReader {
                                 "reclone",
                                 ClusterSpec.Reclone.ASK,
                                 ScalarReader.oneOf(ClusterSpec.Reclone.class, Map.of())));
-        section.end();
+        section.reportUnknownKeys();
         return rejoin;
     }
 
@@ -209,7 +210,7 @@ public final class ClusterSpecReader {
             if (!scalar.getValue().equals(expected)) {
                 throw new ScalarReader.Refused(
                         "\""
-                                + ScalarReader.shown(scalar.getValue())
+                                + ScalarReader.abbreviate(scalar.getValue())
                                 + "\" is not known to this version of pgbaton; use "
                                 + expected);
             }

@@ -38,18 +38,18 @@ final class CommandReader {
         Duration bound =
                 section.optional(
                         "timeout", timeout, ScalarReader.duration(Duration.ofMillis(100), longest));
-        section.end();
+        section.reportUnknownKeys();
         return new ClusterSpec.Command(words, bound);
     }
 
     private static void checkProgram(String program, Section section) {
         if (program.isBlank()) {
-            section.refuse(
+            section.reportProblem(
                     "command", "has a blank program name; put the program first in the list");
         } else if (program.contains("/") && !program.startsWith("/")) {
-            section.refuse(
+            section.reportProblem(
                     "command",
-                    ScalarReader.shown(program)
+                    ScalarReader.abbreviate(program)
                             + " is a relative path, which depends on the coordinator's working directory; use an absolute"
                             + " path, or a program name on the coordinator's PATH");
         }
@@ -66,14 +66,14 @@ final class CommandReader {
             while (matcher.find()) {
                 told = true;
                 if (!matcher.group().equals("{host}") && !matcher.group().equals("{node}")) {
-                    section.refuse(
+                    section.reportProblem(
                             "command",
                             matcher.group() + " is not a known placeholder; use {host} or {node}");
                 }
             }
         }
         if (!told) {
-            section.refuse(
+            section.reportProblem(
                     "command",
                     "has no placeholder, so it would do the same for every node; identify the node"
                             + " with {host} or {node}");

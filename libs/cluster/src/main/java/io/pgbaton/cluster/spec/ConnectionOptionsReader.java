@@ -22,7 +22,8 @@ final class ConnectionOptionsReader {
                                     () ->
                                             new ScalarReader.Refused(
                                                     "\""
-                                                            + ScalarReader.shown(scalar.getValue())
+                                                            + ScalarReader.abbreviate(
+                                                                    scalar.getValue())
                                                             + "\" is unknown; use "
                                                             + Arrays.stream(Mode.values())
                                                                     .map(Mode::toString)
@@ -65,9 +66,9 @@ final class ConnectionOptionsReader {
         Path rootCert = options.optionalFile("sslrootcert");
         Path cert = options.optionalFile("sslcert");
         Path key = options.optionalFile("sslkey");
-        options.end();
+        options.reportUnknownKeys();
         if ((mode == Mode.VERIFY_CA || mode == Mode.VERIFY_FULL) && rootCert == null) {
-            options.refuse(
+            options.reportProblem(
                     "sslrootcert",
                     "is missing, but sslmode "
                             + mode
@@ -75,7 +76,7 @@ final class ConnectionOptionsReader {
                             + " are in /etc/ssl/certs/ca-certificates.crt on Debian)");
         }
         if ((cert == null) != (key == null)) {
-            options.refuse(
+            options.reportProblem(
                     cert == null ? "sslcert" : "sslkey",
                     "is missing; sslcert and sslkey must be set together");
         }
@@ -86,7 +87,7 @@ final class ConnectionOptionsReader {
      * Reads the options of the replication role, with the values that are written to the standbys'
      * configuration.
      */
-    static Map<String, String> ofStandbys(Section role) {
+    static Map<String, String> readReplicationOptions(Section role) {
         Section options = role.optionalSection(KEY);
         Map<String, String> values = new TreeMap<>();
         for (String name : OF_STANDBYS) {
@@ -98,11 +99,11 @@ final class ConnectionOptionsReader {
         if (options.has("sslmode")) {
             options.required("sslmode", Mode.PREFER, MODE);
         }
-        options.foreign(
+        options.rejectInapplicable(
                 "sslpassword",
                 "would be stored in plain text in etcd and on each node; use a key without a passphrase that"
                         + " only PostgreSQL's system user can read");
-        options.end();
+        options.reportUnknownKeys();
         return values;
     }
 }

@@ -24,10 +24,10 @@ final class CredentialsReader {
                 new ClusterSpec.Replication(
                         streaming.required("user", "", ValueSyntax.ROLE),
                         streaming.required("passFile", PLACEHOLDER, ScalarReader.absolutePath()),
-                        ConnectionOptionsReader.ofStandbys(streaming));
+                        ConnectionOptionsReader.readReplicationOptions(streaming));
         users.check(replication.user(), replication.user(), streaming, "user");
-        streaming.end();
-        section.end();
+        streaming.reportUnknownKeys();
+        section.reportUnknownKeys();
         return new ClusterSpec.Credentials(control, monitor, replication);
     }
 
@@ -58,7 +58,7 @@ final class CredentialsReader {
                         section.required("user", "", ValueSyntax.ROLE),
                         section.required("passwordFile", PLACEHOLDER, ScalarReader.absolutePath()),
                         encryption);
-        section.end();
+        section.reportUnknownKeys();
         return role;
     }
 }

@@ -37,7 +37,7 @@ public enum DocumentKind {
     }
 
     /** Returns a reader that accepts only this kind. Its error message lists all kinds. */
-    ScalarReader<String> reading() {
+    ScalarReader<String> reader() {
         return scalar -> {
             String value = scalar.getValue();
             if (value.equals(written)) {
@@ -48,7 +48,7 @@ public enum DocumentKind {
                     NearestName.to(value, known).map(n -> "; did you mean " + n + "?").orElse("");
             throw new ScalarReader.Refused(
                     "\""
-                            + ScalarReader.shown(value)
+                            + ScalarReader.abbreviate(value)
                             + "\" is not known to this version of pgbaton; use "
                             + String.join(" or ", known)
                             + meant,

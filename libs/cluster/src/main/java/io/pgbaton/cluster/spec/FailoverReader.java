@@ -56,19 +56,19 @@ final class FailoverReader {
                         section.optional(
                                 "noLogins",
                                 ClusterSpec.Failover.NO_LOGINS,
-                                FailoverReader::patience));
-        section.end();
+                                FailoverReader::readNoLogins));
+        section.reportUnknownKeys();
         if (failover.refusedGap().compareTo(failover.silence()) >= 0) {
-            section.refuse(
+            section.reportProblem(
                     "refusedGap",
-                    Quantity.text(failover.refusedGap())
+                    Quantity.format(failover.refusedGap())
                             + " is not shorter than silence ("
-                            + Quantity.text(failover.silence())
+                            + Quantity.format(failover.silence())
                             + "), so refused connections, which prove a failure, would be detected later than a mere timeout;"
                             + " shorten refusedGap");
         }
-        if (failover.region() == ClusterSpec.Region.SAME && !anyPair(nodes)) {
-            section.refuse(
+        if (failover.region() == ClusterSpec.Region.SAME && !anyRegionHasTwoPromotable(nodes)) {
+            section.reportProblem(
                     "region",
                     "same restricts automatic failover to the old primary's region, but no region has"
                             + " two promotable nodes, so no standby could ever be promoted; use region: any, or"
@@ -80,7 +80,7 @@ final class FailoverReader {
     /**
      * Reads the value of {@code noLogins}: a duration, or {@code alert}, which is returned as zero.
      */
-    private static Duration patience(ScalarNode scalar) throws ScalarReader.Refused {
+    private static Duration readNoLogins(ScalarNode scalar) throws ScalarReader.Refused {
         return scalar.getValue().equals("alert")
                 ? Duration.ZERO
                 : ScalarReader.duration(Duration.ofSeconds(10), Duration.ofHours(1)).of(scalar);
@@ -103,7 +103,7 @@ final class FailoverReader {
         for (Section.Item<String> item : items) {
             Integer before = lines.putIfAbsent(item.value(), item.line());
             if (before != null) {
-                section.refuse(
+                section.reportProblem(
                         "vantages",
                         item.value()
                                 + " is used twice (also line "
@@ -114,7 +114,7 @@ final class FailoverReader {
         }
         int count = vantages.size();
         if (count > 0 && count % 2 == 0) {
-            section.refuse(
+            section.reportProblem(
                     "vantages",
                     count
                             + " vantages need a majority of "
@@ -137,7 +137,7 @@ final class FailoverReader {
     }
 
     /** Returns whether any region has two promotable nodes. */
-    private static boolean anyPair(List<ClusterSpec.Node> nodes) {
+    private static boolean anyRegionHasTwoPromotable(List<ClusterSpec.Node> nodes) {
         Set<String> regions = new HashSet<>();
         return nodes.stream()
                 .filter(ClusterSpec.Node::promotable)

@@ -23,11 +23,11 @@ public final class Hosts {
      * Returns why a text that matches the host syntax is still not a valid host; empty if it is
      * valid.
      */
-    static Optional<String> objection(String host) {
+    static Optional<String> hostProblem(String host) {
         if (host.contains("..")) {
             return Optional.of("\"" + host + "\" has two dots in a row; correct the host name");
         }
-        if (!ServerAddress.literal(host)) {
+        if (!ServerAddress.isIpLiteral(host)) {
             return Optional.empty();
         }
         boolean six = host.contains(":");
@@ -61,9 +61,9 @@ public final class Hosts {
      * Returns why a text that matches the {@code host:port} syntax is still not a valid address;
      * empty if it is valid.
      */
-    static Optional<String> objectionToEndpoint(String endpoint) {
+    static Optional<String> endpointProblem(String endpoint) {
         try {
-            return objection(ServerAddress.parse(endpoint).host());
+            return hostProblem(ServerAddress.parse(endpoint).host());
         } catch (IllegalArgumentException e) {
             return Optional.of("\"" + endpoint + "\" is not a valid address: " + e.getMessage());
         }
@@ -72,7 +72,7 @@ public final class Hosts {
     /**
      * Normalizes {@code host:port}, so that different spellings of the same address compare equal.
      */
-    public static String key(String endpoint) {
+    public static String normalizedEndpoint(String endpoint) {
         int colon = endpoint.lastIndexOf(':');
         return plain(endpoint.substring(0, colon)) + endpoint.substring(colon);
     }
@@ -94,7 +94,7 @@ public final class Hosts {
     /** Parses a numeric IP address; returns null for a host name or an invalid address. */
     private static @Nullable InetAddress address(String host) {
         try {
-            return ServerAddress.literal(host) ? InetAddress.ofLiteral(host) : null;
+            return ServerAddress.isIpLiteral(host) ? InetAddress.ofLiteral(host) : null;
         } catch (IllegalArgumentException e) {
             return null;
         }

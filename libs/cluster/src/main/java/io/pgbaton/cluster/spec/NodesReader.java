@@ -41,14 +41,14 @@ final class NodesReader {
                             section.optional("region", "default", ValueSyntax.REGION),
                             section.optional("priority", 100, ScalarReader.integer(0, 1000)),
                             section.optional("promotable", true, ScalarReader.bool()));
-            sites.place(node, section);
-            section.end();
+            sites.readSite(node, section);
+            section.reportUnknownKeys();
             checkName(node.name(), section);
             names.check(node.name(), node.name(), section, "name");
             if (!node.host().isEmpty()) {
                 String endpoint = node.endpoint();
                 String key = section.has("host") ? "host" : "port";
-                endpoints.check(Hosts.key(endpoint), endpoint, section, key);
+                endpoints.check(Hosts.normalizedEndpoint(endpoint), endpoint, section, key);
             }
             nodes.add(node);
         }
@@ -59,7 +59,7 @@ final class NodesReader {
 
     private void checkName(String name, Section section) {
         if (name.length() > LONGEST_NAME) {
-            section.refuse(
+            section.reportProblem(
                     "name",
                     name.length()
                             + " characters are too long, because the node's replication slot name also includes"
@@ -67,7 +67,7 @@ final class NodesReader {
                             + LONGEST_NAME);
         }
         if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
-            section.refuse(
+            section.reportProblem(
                     "name",
                     name
                             + " is the application_name of a PostgreSQL program, which could then acknowledge"
@@ -75,14 +75,14 @@ final class NodesReader {
         }
         String slot = SlotNames.suffix(name);
         if (slot.startsWith("pgbaton_")) {
-            section.refuse(
+            section.reportProblem(
                     "name",
                     name
                             + " is reserved: pgbaton uses names that begin with pgbaton_ internally; choose another name");
         }
         String other = slots.putIfAbsent(slot, name);
         if (other != null && !other.equals(name)) {
-            section.refuse(
+            section.reportProblem(
                     "name",
                     name
                             + " and "
@@ -106,7 +106,7 @@ final class NodesReader {
                         .toList();
         long placed = nodes.stream().filter(n -> !n.host().isEmpty()).count();
         if (!looped.isEmpty() && looped.size() < placed) {
-            spec.refuse(
+            spec.reportProblem(
                     "nodes",
                     String.join(", ", looped)
                             + (looped.size() == 1 ? " listens" : " listen")
@@ -118,13 +118,13 @@ final class NodesReader {
 
     private static void checkCount(List<ClusterSpec.Node> nodes, Section spec) {
         if (nodes.size() < 2) {
-            spec.refuse(
+            spec.reportProblem(
                     "nodes",
                     "a cluster needs at least two nodes, but this one has "
                             + nodes.size()
                             + "; declare the primary and its standbys");
         } else if (nodes.stream().filter(ClusterSpec.Node::promotable).count() < 2) {
-            spec.refuse(
+            spec.reportProblem(
                     "nodes",
                     "fewer than two nodes are promotable, so no standby could replace the primary; make"
                             + " a second node promotable");

@@ -60,7 +60,7 @@ public final class PasswordFile {
             }
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
             if (mode.stream().anyMatch(OTHERS::contains)
-                    && !handedOver(Files.getAttribute(file, "unix:uid"), mode)) {
+                    && !isRootOwnedGroupReadable(Files.getAttribute(file, "unix:uid"), mode)) {
                 throw new UnusablePasswordFile(
                         file,
                         "has group or world access ("
@@ -106,7 +106,7 @@ public final class PasswordFile {
      * group. Kubernetes mounts secrets this way for non-root containers, and libpq accepts such key
      * files too.
      */
-    static boolean handedOver(Object owner, Set<PosixFilePermission> mode) {
+    static boolean isRootOwnedGroupReadable(Object owner, Set<PosixFilePermission> mode) {
         return owner.equals(0)
                 && mode.stream()
                         .filter(OTHERS::contains)

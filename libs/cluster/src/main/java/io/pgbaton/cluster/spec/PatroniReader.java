@@ -43,7 +43,7 @@ final class PatroniReader {
                 if (!value.matches("/[^\\s\\p{Cntrl}]*")) {
                     throw new ScalarReader.Refused(
                             "\""
-                                    + ScalarReader.shown(value)
+                                    + ScalarReader.abbreviate(value)
                                     + "\" is not valid; use the prefix of Patroni's etcd keys, for"
                                     + " example /service",
                             // Patroni also adds a missing leading slash (patroni/dcs/__init__.py).
@@ -55,7 +55,7 @@ final class PatroniReader {
     private PatroniReader() {}
 
     static ClusterSpec read(String cluster, Section spec) {
-        ELSEWHERE.forEach((key, advice) -> spec.foreign(key, NOT_HERE + advice));
+        ELSEWHERE.forEach((key, advice) -> spec.rejectInapplicable(key, NOT_HERE + advice));
         Section section = spec.optionalSection("patroni");
         Patroni patroni =
                 new Patroni(
@@ -66,11 +66,11 @@ final class PatroniReader {
                         section.optionalFile("certificate"),
                         section.optionalFile("key"));
         if ((patroni.certificate() == null) != (patroni.key() == null)) {
-            section.refuse(
+            section.reportProblem(
                     patroni.key() == null ? "key" : "certificate",
                     "is missing; certificate and key must be set together");
         }
-        section.end();
+        section.reportUnknownKeys();
         ClusterSpec.Credentials credentials = credentials(spec);
         ClusterSpec read =
                 new ClusterSpec(
@@ -90,7 +90,7 @@ final class PatroniReader {
                         Reads.read(spec),
                         null,
                         ClusterSpecReader.allowedDifferences(spec));
-        spec.end();
+        spec.reportUnknownKeys();
         return read;
     }
 
@@ -107,10 +107,10 @@ final class PatroniReader {
         String unused =
                 NOT_HERE
                         + "pgbaton needs only the monitor role for a Patroni cluster; remove this role";
-        section.foreign("control", unused);
-        section.foreign("replication", unused);
+        section.rejectInapplicable("control", unused);
+        section.rejectInapplicable("replication", unused);
         ClusterSpec.Role monitor = CredentialsReader.ofServer(section.requiredSection("monitor"));
-        section.end();
+        section.reportUnknownKeys();
         return new ClusterSpec.Credentials(
                 monitor, monitor, new ClusterSpec.Replication(monitor.user(), Path.of("/")));
     }

@@ -14,7 +14,7 @@ public final class PlaceName {
     private PlaceName() {}
 
     /** Returns whether a name is valid for a vantage or pool. */
-    public static boolean fits(String name) {
+    public static boolean isValid(String name) {
         return PATTERN.matcher(name).matches();
     }
 }

@@ -55,7 +55,7 @@ final class PoolsReader {
         Set<String> servers =
                 nodes.stream()
                         .filter(n -> !n.host().isEmpty())
-                        .map(n -> Hosts.key(n.endpoint()))
+                        .map(n -> Hosts.normalizedEndpoint(n.endpoint()))
                         .collect(Collectors.toSet());
         Map<Section, ClusterSpec.Pool> pools = new LinkedHashMap<>();
         for (Section section : spec.sections("pools")) {
@@ -64,26 +64,27 @@ final class PoolsReader {
             }
             ClusterSpec.Pool pool = pool(section);
             names.check(pool.name(), pool.name(), section, "name");
-            String admin = pool.admin().isEmpty() ? "" : Hosts.key(pool.admin());
+            String admin = pool.admin().isEmpty() ? "" : Hosts.normalizedEndpoint(pool.admin());
             admins.check(admin, pool.admin(), section, "admin");
             if (servers.contains(admin)) {
-                section.refuse(
+                section.reportProblem(
                         "admin",
                         pool.admin()
                                 + " is the address of a PostgreSQL node; use the address of the pool's admin console");
-            } else if (!admin.isEmpty() && servers.contains(Hosts.key(pool.endpoint()))) {
-                section.refuse(
+            } else if (!admin.isEmpty()
+                    && servers.contains(Hosts.normalizedEndpoint(pool.endpoint()))) {
+                section.reportProblem(
                         "port",
                         pool.endpoint()
                                 + " is the address of a PostgreSQL node; use the port on which pgpool accepts clients (port in"
                                 + " pgpool.conf)");
             }
-            checkFragment(pool, credentials, section);
+            checkIncludeFile(pool, credentials, section);
             pools.put(section, pool);
         }
         Map<String, ClusterSpec.Pool> byName = new HashMap<>();
         pools.values().forEach(pool -> byName.put(pool.name(), pool));
-        pools.entrySet().removeIf(entry -> !leads(entry.getValue(), byName, entry.getKey()));
+        pools.entrySet().removeIf(entry -> !validateVia(entry.getValue(), byName, entry.getKey()));
         return List.copyOf(pools.values());
     }
 
@@ -92,7 +93,7 @@ final class PoolsReader {
      * pool is ignored if it routes to a pool that is ignored because only a later version knows its
      * type.
      */
-    private static boolean leads(
+    private static boolean validateVia(
             ClusterSpec.Pool pool, Map<String, ClusterSpec.Pool> pools, Section section) {
         String via = pool.via();
         if (via == null || via.isEmpty()) {
@@ -103,7 +104,7 @@ final class PoolsReader {
             if (section.stored()) {
                 return false;
             }
-            section.refuse(
+            section.reportProblem(
                     "via",
                     "there is no pool "
                             + via
@@ -111,7 +112,7 @@ final class PoolsReader {
                                     .map(name -> "; did you mean " + name + "?")
                                     .orElse("; declare that pool too"));
         } else if (behind.type() != ClusterSpec.PoolType.PGPOOL) {
-            section.refuse(
+            section.reportProblem(
                     "via",
                     via
                             + " is not a pgpool pool; name a pool of type pgpool, or remove via to route directly to the"
@@ -124,7 +125,7 @@ final class PoolsReader {
      * Checks that writing a pool's include file cannot destroy other content. The file is replaced
      * as a whole, by the pool-configurator of any pool that names it.
      */
-    private void checkFragment(
+    private void checkIncludeFile(
             ClusterSpec.Pool pool, ClusterSpec.Credentials credentials, Section section) {
         Path fragment = pool.fragment();
         ClusterSpec.Role role = pool.credentials();
@@ -141,12 +142,12 @@ final class PoolsReader {
                         .map(Path::normalize)
                         .collect(Collectors.toSet());
         if (kept.contains(file)) {
-            section.refuse(
+            section.reportProblem(
                     "fragment",
                     file + " is a password file, which would be overwritten; use a separate file");
         }
         if (file.endsWith("pgbouncer.ini")) {
-            section.refuse(
+            section.reportProblem(
                     "fragment",
                     file
                             + " is PgBouncer's main configuration file, which would be overwritten; use a separate file, and"
@@ -155,9 +156,9 @@ final class PoolsReader {
         }
         ClusterSpec.Pool other = fragments.putIfAbsent(file, pool);
         if (other != null
-                && !sites.apart(other, pool)
+                && !sites.atDifferentSites(other, pool)
                 && !other.databases().equals(pool.databases())) {
-            section.refuse(
+            section.reportProblem(
                     "fragment",
                     file
                             + " is also the fragment of pool "
@@ -203,18 +204,18 @@ final class PoolsReader {
         ClusterSpec.Pool pool =
                 new ClusterSpec.Pool(
                         name, type, admin, databases, route, fragment, credentials, via, port);
-        sites.place(pool, section);
-        section.end();
+        sites.readSite(pool, section);
+        section.reportUnknownKeys();
         return pool;
     }
 
     private static void checkPgpool(Section section, String admin, int port) {
-        section.foreign("fragment", "applies only to pgbouncer pools; remove the key");
-        section.foreign(
+        section.rejectInapplicable("fragment", "applies only to pgbouncer pools; remove the key");
+        section.rejectInapplicable(
                 "via",
                 "applies only to pgbouncer pools, because pgpool routes directly to the nodes; remove the key");
         if (adminPort(admin) == port) {
-            section.refuse(
+            section.reportProblem(
                     "admin",
                     admin
                             + " is pgpool's address for clients; use its PCP port (pcp_port in"
@@ -231,10 +232,10 @@ final class PoolsReader {
         List<String> databases = new ArrayList<>();
         for (Section.Item<String> item : section.requiredList("databases", ValueSyntax.DATABASE)) {
             if (!seen.add(item.value())) {
-                section.refuse("databases", item.value() + " is listed twice; list it once");
+                section.reportProblem("databases", item.value() + " is listed twice; list it once");
             }
             if (item.value().equals("pgbouncer")) {
-                section.refuse(
+                section.reportProblem(
                         "databases",
                         "pgbouncer is the name of the admin console, not of a real database; list the databases that"
                                 + " clients use");

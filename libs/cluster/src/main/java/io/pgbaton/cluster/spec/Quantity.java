@@ -61,7 +61,7 @@ public final class Quantity {
      * Parses a duration leniently, accepting PostgreSQL's units and spelled-out ones, such as
      * {@code 15min} or {@code 2 hours}, and zero without a unit. Returns empty for any other text.
      */
-    public static Optional<Duration> written(String text) {
+    public static Optional<Duration> lenientDuration(String text) {
         if (text.strip().equals("0")) {
             return Optional.of(Duration.ZERO);
         }
@@ -83,7 +83,7 @@ public final class Quantity {
                         .stripTrailingZeros();
         return millis.scale() > 0
                 ? Optional.empty()
-                : duration(text(Duration.ofMillis(millis.longValue())));
+                : duration(format(Duration.ofMillis(millis.longValue())));
     }
 
     /**
@@ -106,7 +106,7 @@ public final class Quantity {
      * Formats a duration in the largest unit that divides it exactly, in the form that {@link
      * #duration} parses.
      */
-    public static String text(Duration duration) {
+    public static String format(Duration duration) {
         long millis = duration.toMillis();
         for (String unit : new String[] {"d", "h", "m", "s"}) {
             long each = TIMES.getOrDefault(unit, Duration.ZERO).toMillis();

@@ -34,7 +34,7 @@ public record Reads(Duration maxLag, WhenNone whenNone) {
                                 "whenNone",
                                 DEFAULT.whenNone(),
                                 ScalarReader.oneOf(WhenNone.class, Map.of())));
-        section.end();
+        section.reportUnknownKeys();
         return reads;
     }
 }

@@ -37,7 +37,7 @@ public record ReceiverSpec(
     }
 
     /** Returns whether this receiver gets the alerts of the given cluster. */
-    public boolean hears(String cluster) {
+    public boolean receivesAlertsOf(String cluster) {
         return clusters.isEmpty() || clusters.contains(cluster);
     }
 }

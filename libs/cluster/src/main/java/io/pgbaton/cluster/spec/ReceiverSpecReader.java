@@ -31,7 +31,7 @@ public final class ReceiverSpecReader {
      *
      * @throws InvalidSpec if the file is invalid nevertheless
      */
-    public static ReceiverSpec stored(String yaml) throws InvalidSpec {
+    public static ReceiverSpec readStored(String yaml) throws InvalidSpec {
         return read(yaml, new Problems("the stored receiver", true));
     }
 
@@ -44,12 +44,12 @@ public final class ReceiverSpecReader {
         }
         Section document = Section.of(root, "", problems);
         document.required("apiVersion", "", ClusterSpecReader.constant("pgbaton.io/v1"));
-        document.required("kind", "", DocumentKind.RECEIVER.reading());
+        document.required("kind", "", DocumentKind.RECEIVER.reader());
         Section metadata = document.requiredSection("metadata");
         String name = metadata.required("name", "", ValueSyntax.NAME);
-        metadata.end();
+        metadata.reportUnknownKeys();
         ReceiverSpec spec = spec(name, document.requiredSection("spec"));
-        document.end();
+        document.reportUnknownKeys();
         problems.throwIfAny();
         return spec;
     }
@@ -64,17 +64,17 @@ public final class ReceiverSpecReader {
         @Nullable Path secret = file(section, "secretFile", hasSecret(format));
         @Nullable Path old = file(section, "oldSecretFile", false);
         if (secret != null && !hasSecret(format)) {
-            section.refuse("secretFile", unsigned(format));
+            section.reportProblem("secretFile", unsigned(format));
         }
         if (old != null && format != ReceiverSpec.Format.CLOUDEVENTS) {
-            section.refuse("oldSecretFile", unsigned(format));
+            section.reportProblem("oldSecretFile", unsigned(format));
         }
         List<Section.Item<String>> clusters = section.list("clusters", ValueSyntax.NAME);
         if (section.has("clusters") && clusters.isEmpty()) {
-            section.refuse(
+            section.reportProblem(
                     "clusters", "is empty; remove the key to receive the alerts of all clusters");
         }
-        section.end();
+        section.reportUnknownKeys();
         return new ReceiverSpec(
                 name,
                 format,

@@ -58,7 +58,7 @@ interface ScalarReader<T> {
      * @param objection a function that returns what is wrong with a value and what to write
      *     instead, or empty if the value is valid
      */
-    default ScalarReader<T> unless(Function<T, Optional<String>> objection) {
+    default ScalarReader<T> rejectingIf(Function<T, Optional<String>> objection) {
         return scalar -> {
             T value = of(scalar);
             Optional<String> wrong = objection.apply(value);
@@ -87,7 +87,7 @@ interface ScalarReader<T> {
             String value = string(scalar);
             if (!shape.matcher(value).matches()) {
                 throw new Refused(
-                        "\"" + shown(value) + "\" is not valid; use " + expected,
+                        "\"" + abbreviate(value) + "\" is not valid; use " + expected,
                         value.length() > LONGEST_CORRECTED ? null : plain.apply(value));
             }
             return value;
@@ -101,12 +101,12 @@ interface ScalarReader<T> {
             if (!scalar.getTag().equals(Tag.INT) || !value.matches("0|-?[1-9][0-9]{0,17}")) {
                 throw new Refused(
                         "\""
-                                + shown(value)
+                                + abbreviate(value)
                                 + "\" is not an integer; use an integer from "
                                 + least
                                 + " to "
                                 + greatest,
-                        PlainValue.integer(value));
+                        CanonicalValue.integer(value));
             }
             long number = Long.parseLong(value);
             if (number < least || number > greatest) {
@@ -130,9 +130,9 @@ interface ScalarReader<T> {
                     default ->
                             throw new Refused(
                                     "\""
-                                            + shown(scalar.getValue())
+                                            + abbreviate(scalar.getValue())
                                             + "\" is neither true nor false",
-                                    PlainValue.truth(scalar.getValue()));
+                                    CanonicalValue.truth(scalar.getValue()));
                 };
     }
 
@@ -146,17 +146,17 @@ interface ScalarReader<T> {
                                     () ->
                                             new Refused(
                                                     "\""
-                                                            + shown(value)
+                                                            + abbreviate(value)
                                                             + "\" is not a duration; use an integer with a unit, for"
                                                             + " example 100ms, 3s, 15m, 2h",
-                                                    PlainValue.duration(value)));
+                                                    CanonicalValue.duration(value)));
             if (duration.compareTo(least) < 0 || duration.compareTo(greatest) > 0) {
                 throw new Refused(
                         value
                                 + " is out of range; use a duration from "
-                                + Quantity.text(least)
+                                + Quantity.format(least)
                                 + " to "
-                                + Quantity.text(greatest));
+                                + Quantity.format(greatest));
             }
             return duration;
         };
@@ -170,10 +170,10 @@ interface ScalarReader<T> {
                                 () ->
                                         new Refused(
                                                 "\""
-                                                        + shown(scalar.getValue())
+                                                        + abbreviate(scalar.getValue())
                                                         + "\" is not a size; use a number of bytes or an integer with"
                                                         + " a unit, for example 65536, 64kB, 1MiB",
-                                                PlainValue.size(scalar.getValue())));
+                                                CanonicalValue.size(scalar.getValue())));
     }
 
     /** Returns a reader for absolute file paths. It does not open the file. */
@@ -183,19 +183,20 @@ interface ScalarReader<T> {
             if (!value.startsWith("/")) {
                 throw new Refused(
                         "\""
-                                + shown(value)
+                                + abbreviate(value)
                                 + "\" is not an absolute path; use a path that begins with /");
             }
             if (value.endsWith("/") || value.chars().anyMatch(Character::isISOControl)) {
                 throw new Refused(
                         "\""
-                                + shown(value)
+                                + abbreviate(value)
                                 + "\" is not a valid file path; it must not end with / or contain control characters");
             }
             try {
                 return Path.of(value);
             } catch (InvalidPathException e) {
-                throw new Refused("\"" + shown(value) + "\" is not a valid path: " + e.getReason());
+                throw new Refused(
+                        "\"" + abbreviate(value) + "\" is not a valid path: " + e.getReason());
             }
         };
     }
@@ -224,11 +225,11 @@ interface ScalarReader<T> {
                                 .orElse("");
                 throw new Refused(
                         "\""
-                                + shown(value)
+                                + abbreviate(value)
                                 + "\" is unknown; use "
                                 + String.join(" or ", known)
                                 + meant,
-                        PlainValue.oneOf(known, value));
+                        CanonicalValue.oneOf(known, value));
             }
             return Enum.valueOf(type, value.toUpperCase(Locale.ROOT).replace('-', '_'));
         };
@@ -244,9 +245,9 @@ interface ScalarReader<T> {
     private static String string(ScalarNode scalar) throws Refused {
         if (!scalar.getTag().equals(Tag.STR)) {
             throw new Refused(
-                    shown(scalar.getValue())
+                    abbreviate(scalar.getValue())
                             + " has the YAML type "
-                            + shown(scalar.getTag().getValue().replaceFirst("(?s)^.*[:!]", ""))
+                            + abbreviate(scalar.getTag().getValue().replaceFirst("(?s)^.*[:!]", ""))
                             + "; put it in quotes to make it a string");
         }
         return scalar.getValue();
@@ -256,7 +257,7 @@ interface ScalarReader<T> {
      * Shortens a value and replaces its control characters, so that it fits on one line of a
      * message.
      */
-    static String shown(String value) {
+    static String abbreviate(String value) {
         String line = value.replaceAll("\\p{Cntrl}", "?");
         return line.length() > 60 ? line.substring(0, 57) + "..." : line;
     }

@@ -46,9 +46,9 @@ public record Schedule(String cron, ZoneId zone) {
      * Returns the latest due time that is after {@code served} and not after {@code now}; empty if
      * there is none.
      */
-    public Optional<Instant> since(Instant served, Instant now) {
+    public Optional<Instant> latestDueBetween(Instant served, Instant now) {
         ExecutionTime executions = executions(cron);
-        Optional<ZonedDateTime> last = executions.lastExecution(shown(now).plusNanos(1));
+        Optional<ZonedDateTime> last = executions.lastExecution(localTimeAsUtc(now).plusNanos(1));
         while (last.isPresent() && instant(last.get()).isAfter(now)) {
             last = executions.lastExecution(last.get());
         }
@@ -56,9 +56,9 @@ public record Schedule(String cron, ZoneId zone) {
     }
 
     /** Returns the first due time after the given instant. */
-    public Instant after(Instant moment) {
+    public Instant nextDueAfter(Instant moment) {
         ExecutionTime executions = executions(cron);
-        ZonedDateTime next = executions.nextExecution(shown(moment)).orElseThrow();
+        ZonedDateTime next = executions.nextExecution(localTimeAsUtc(moment)).orElseThrow();
         while (!instant(next).isAfter(moment)) {
             next = executions.nextExecution(next).orElseThrow();
         }
@@ -73,7 +73,7 @@ public record Schedule(String cron, ZoneId zone) {
      * Returns the zone's local time labeled as UTC, because the cron library mishandles daylight
      * saving time changes.
      */
-    private ZonedDateTime shown(Instant moment) {
+    private ZonedDateTime localTimeAsUtc(Instant moment) {
         return moment.atZone(zone).toLocalDateTime().atZone(ZoneOffset.UTC);
     }
 

@@ -17,8 +17,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * One YAML mapping of a cluster file. It returns typed values and reports missing or invalid ones
- * to {@link Problems}; {@link #end} reports the keys that were never read. For an invalid value it
- * returns a placeholder, which is never used because the file is rejected.
+ * to {@link Problems}; {@link #reportUnknownKeys} reports the keys that were never read. For an
+ * invalid value it returns a placeholder, which is never used because the file is rejected.
  */
 final class Section {
 
@@ -81,7 +81,7 @@ final class Section {
     /** Returns the value of a key, and reports a problem if the key is absent. */
     <T> T required(String key, T placeholder, ScalarReader<T> reading) {
         if (find(key) == null) {
-            missing(key);
+            reportMissing(key);
         }
         return optional(key, placeholder, reading);
     }
@@ -106,7 +106,7 @@ final class Section {
     Section requiredSection(String key) {
         Node node = find(key);
         if (node == null) {
-            missing(key);
+            reportMissing(key);
             return new Section(path(key), line, Map.of(), problems, true);
         }
         return of(node, path(key), problems);
@@ -152,9 +152,9 @@ final class Section {
     <T> List<Item<T>> requiredList(String key, ScalarReader<T> reading) {
         List<Item<T>> list = list(key, reading);
         if (find(key) == null) {
-            missing(key);
+            reportMissing(key);
         } else if (find(key) instanceof SequenceNode nodes && nodes.getValue().isEmpty()) {
-            refuse(key, "is empty; list at least one value");
+            reportProblem(key, "is empty; list at least one value");
         }
         return list;
     }
@@ -163,27 +163,27 @@ final class Section {
      * Rejects a key that does not apply to this kind of section, with the given reason. In a stored
      * file the key is ignored.
      */
-    void foreign(String key, String reason) {
+    void rejectInapplicable(String key, String reason) {
         foreign.add(key);
         if (has(key) && !problems.stored()) {
-            refuse(key, reason);
+            reportProblem(key, reason);
         }
     }
 
     /** Reports a missing key, unless the whole section is missing or invalid. */
-    private void missing(String key) {
+    private void reportMissing(String key) {
         if (!broken) {
             problems.add(line, path(key), "is missing; it has no default");
         }
     }
 
     /** Reports a problem with a key's value. */
-    void refuse(String key, String reason) {
+    void reportProblem(String key, String reason) {
         problems.add(line(key), path(key), reason);
     }
 
     /** Reports all keys that were not read as unknown. Call this after reading every known key. */
-    void end() {
+    void reportUnknownKeys() {
         if (problems.stored()) {
             return;
         }

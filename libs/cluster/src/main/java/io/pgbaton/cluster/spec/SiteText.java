@@ -23,7 +23,7 @@ public final class SiteText {
      *
      * @param yaml a valid cluster file that declares sites
      */
-    public static String at(String yaml, String site) {
+    public static String forSite(String yaml, String site) {
         MappingNode root = YamlTree.read(yaml, false);
         MergeKeys.resolve(root);
         MappingNode spec = (MappingNode) YamlTree.value(root, "spec");

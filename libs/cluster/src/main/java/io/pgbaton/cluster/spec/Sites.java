@@ -54,7 +54,7 @@ public record Sites(
     }
 
     /** Returns this site's first epoch above the given one, which may belong to either site. */
-    public Epoch after(Epoch epoch) {
+    public Epoch nextEpochAfter(Epoch epoch) {
         Epoch next = epoch.next();
         return owns(next) ? next : new Epoch((next.number() / BLOCK + 1) * BLOCK);
     }
@@ -63,7 +63,7 @@ public record Sites(
      * Returns this site's first epoch above all epochs that the other site could have started
      * unnoticed, given the latest epoch known here.
      */
-    public Epoch beyond(Epoch known) {
+    public Epoch firstEpochAboveUnseen(Epoch known) {
         return new Epoch((known.number() / BLOCK + (owns(known) ? 2 : 1)) * BLOCK);
     }
 }

@@ -47,10 +47,10 @@ final class SitesReader {
                         Sites.AfterOutage.WAIT,
                         ScalarReader.oneOf(Sites.AfterOutage.class, Map.of()));
         if (declared) {
-            section.end();
+            section.reportUnknownKeys();
         }
         if (!first.isEmpty() && first.equals(second)) {
-            section.refuse(
+            section.reportProblem(
                     "second",
                     first + " is already the name of the first site; give each site its own name");
         }
@@ -66,16 +66,22 @@ final class SitesReader {
         return name;
     }
 
-    /** Reads the site of a node. Call this before {@link Section#end} of the node's section. */
-    void place(ClusterSpec.Node node, Section section) {
+    /**
+     * Reads the site of a node. Call this before {@link Section#reportUnknownKeys} of the node's
+     * section.
+     */
+    void readSite(ClusterSpec.Node node, Section section) {
         nodes.put(node, site(section));
     }
 
-    /** Reads the site of a pool. Call this before {@link Section#end} of the pool's section. */
-    void place(ClusterSpec.Pool pool, Section section) {
+    /**
+     * Reads the site of a pool. Call this before {@link Section#reportUnknownKeys} of the pool's
+     * section.
+     */
+    void readSite(ClusterSpec.Pool pool, Section section) {
         pools.put(pool, site(section));
         if (declared && pool.type() != ClusterSpec.PoolType.PGBOUNCER) {
-            section.refuse(
+            section.reportProblem(
                     "type",
                     "only PgBouncer is supported with two sites; declare only pgbouncer pools");
         }
@@ -83,7 +89,7 @@ final class SitesReader {
 
     private String site(Section section) {
         if (!declared) {
-            section.foreign(
+            section.rejectInapplicable(
                     "site",
                     "requires spec.sites, which names both sites; add that section, or remove this key");
             return "";
@@ -94,7 +100,7 @@ final class SitesReader {
     /**
      * Returns whether two pools are at different sites, and therefore certainly on different hosts.
      */
-    boolean apart(ClusterSpec.Pool one, ClusterSpec.Pool other) {
+    boolean atDifferentSites(ClusterSpec.Pool one, ClusterSpec.Pool other) {
         return !Objects.equals(pools.get(one), pools.get(other));
     }
 
@@ -102,7 +108,7 @@ final class SitesReader {
      * Returns the cluster as seen from the local site, after checking that each site has enough
      * nodes to run the cluster by itself.
      */
-    ClusterSpec seenFromHere(ClusterSpec all) {
+    ClusterSpec validatedLocalView(ClusterSpec all) {
         if (!declared) {
             return all;
         }
@@ -124,7 +130,7 @@ final class SitesReader {
                         .count();
         int needed = Math.max(1, durability.synchronousStandbys()) + 1;
         if (promotable < needed && !site.isEmpty()) {
-            spec.refuse(
+            spec.reportProblem(
                     "nodes",
                     "site %s needs %d promotable nodes to run as the active site, but has %d; declare more nodes at that site"
                             .formatted(site, needed, promotable));

@@ -23,7 +23,8 @@ final class Uniqueness {
         }
         Integer before = lines.putIfAbsent(value, section.line(key));
         if (before != null) {
-            section.refuse(key, shown + " is used twice (also line " + before + "); " + advice);
+            section.reportProblem(
+                    key, shown + " is used twice (also line " + before + "); " + advice);
         }
     }
 }

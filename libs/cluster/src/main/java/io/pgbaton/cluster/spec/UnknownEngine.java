@@ -10,6 +10,6 @@ public final class UnknownEngine extends RuntimeException {
     UnknownEngine(String cluster, String engine) {
         super(
                 "cluster %s uses the engine %s, which this version of pgbaton does not support, so it does not manage the cluster"
-                        .formatted(cluster, ScalarReader.shown(engine)));
+                        .formatted(cluster, ScalarReader.abbreviate(engine)));
     }
 }

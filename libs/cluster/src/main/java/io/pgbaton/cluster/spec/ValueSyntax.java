@@ -38,8 +38,8 @@ final class ValueSyntax {
             ScalarReader.text(
                             Pattern.compile(HOST_NAME + "|" + IPV6),
                             "a host name or an IP address, and set the port with the separate key port",
-                            PlainValue::host)
-                    .unless(Hosts::objection);
+                            CanonicalValue::host)
+                    .rejectingIf(Hosts::hostProblem);
 
     static final ScalarReader<Integer> PORT = ScalarReader.integer(1, 65535);
 
@@ -54,7 +54,7 @@ final class ValueSyntax {
                             Pattern.compile("[^\\s\\p{Cntrl}'\"\\\\]{1,63}"),
                             "a role name of at most 63 characters, without spaces, quotes or"
                                     + " backslashes")
-                    .unless(ValueSyntax::noRole);
+                    .rejectingIf(ValueSyntax::roleNameProblem);
 
     /**
      * Reads a database name that is valid as a key in PgBouncer's configuration file, where keys
@@ -81,7 +81,7 @@ final class ValueSyntax {
                 if (value.isEmpty() || value.chars().anyMatch(Character::isISOControl)) {
                     throw new ScalarReader.Refused(
                             "\""
-                                    + ScalarReader.shown(value)
+                                    + ScalarReader.abbreviate(value)
                                     + "\" is not valid; use a non-empty value on a single line");
                 }
                 return value;
@@ -92,8 +92,8 @@ final class ValueSyntax {
                             HOST_PORT,
                             "host:port with a port from 1 to 65535, for example \"10.0.0.21:6432\" or"
                                     + " \"[fd00::21]:6432\"",
-                            PlainValue::endpoint)
-                    .unless(Hosts::objectionToEndpoint);
+                            CanonicalValue::endpoint)
+                    .rejectingIf(Hosts::endpointProblem);
 
     private ValueSyntax() {}
 
@@ -101,11 +101,11 @@ final class ValueSyntax {
      * Returns why PostgreSQL does not accept a name for a role; empty if it does
      * (src/include/catalog/pg_authid.h, acl.c).
      */
-    private static Optional<String> noRole(String name) {
+    private static Optional<String> roleNameProblem(String name) {
         if (name.getBytes(StandardCharsets.UTF_8).length > 63) {
             return Optional.of(
                     "\""
-                            + ScalarReader.shown(name)
+                            + ScalarReader.abbreviate(name)
                             + "\" has more than 63 bytes, so PostgreSQL would truncate it; use a shorter name");
         }
         String lower = name.toLowerCase(Locale.ROOT);

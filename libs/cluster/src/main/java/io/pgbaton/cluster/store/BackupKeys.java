@@ -24,7 +24,7 @@ public final class BackupKeys {
 
     /** Returns the key of the latest backup or restore drill. */
     public static Key<BackupRun> run(String cluster, RunKind kind) {
-        return new Key<>(prefix(cluster) + kind.word(), BackupRun.class);
+        return new Key<>(prefix(cluster) + kind.label(), BackupRun.class);
     }
 
     /**
@@ -32,13 +32,13 @@ public final class BackupKeys {
      * overwrite.
      */
     public static Key<BackupRun> succeeded(String cluster, RunKind kind) {
-        return new Key<>(prefix(cluster) + kind.word() + "-succeeded", BackupRun.class);
+        return new Key<>(prefix(cluster) + kind.label() + "-succeeded", BackupRun.class);
     }
 
     /**
      * Returns the key of the latest due time that was handled, or skipped in favor of a later one.
      */
-    public static Key<Served> served(String cluster, RunKind kind) {
-        return new Key<>(prefix(cluster) + kind.word() + "-served", Served.class);
+    public static Key<Served> lastHandledDueTime(String cluster, RunKind kind) {
+        return new Key<>(prefix(cluster) + kind.label() + "-served", Served.class);
     }
 }

@@ -34,7 +34,7 @@ public record Change<T>(Key<T> key, long expectedModRevision, @Nullable T value,
     }
 
     /** Returns a copy of this change that attaches the key to a lease. */
-    public Change<T> leased(long id) {
+    public Change<T> withLease(long id) {
         return new Change<>(key, expectedModRevision, value, id);
     }
 }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides a current view of every cluster's keys in etcd, kept up to date by a {@link Replica}.
+ * Provides a current view of every cluster's keys in etcd, kept up to date by a {@link EtcdCache}.
  *
  * <p>The consumer receives each cluster's views in order, on a virtual thread for that cluster, and
  * may block. Changes that occur in the meantime are merged into one view with the latest state.
@@ -32,7 +32,7 @@ public final class ClusterFeed implements AutoCloseable {
     private final Map<String, ClusterParts> parts = new HashMap<>();
     private final Map<String, ClusterView> views = new ConcurrentHashMap<>();
     private final Map<String, Conflated<ClusterView>> outlets = new HashMap<>();
-    private final Replica replica;
+    private final EtcdCache replica;
     private volatile Consumer<ClusterView> lost = view -> {};
 
     /**
@@ -42,7 +42,7 @@ public final class ClusterFeed implements AutoCloseable {
      *     cluster without any remaining keys is reported as an empty view
      */
     public ClusterFeed(Store store, Consumer<ClusterView> onChange) {
-        this(store, stored -> ClusterSpecReader.stored(stored.yaml()), onChange);
+        this(store, stored -> ClusterSpecReader.readStored(stored.yaml()), onChange);
     }
 
     /**
@@ -58,13 +58,13 @@ public final class ClusterFeed implements AutoCloseable {
         this.specReader = specReader;
         this.onChange = onChange;
         this.replica =
-                new Replica(
+                new EtcdCache(
                         store,
                         Key.clustersPrefix(),
-                        new Replica.Listener() {
+                        new EtcdCache.Listener() {
 
                             @Override
-                            public void changed(Replica.News news) {
+                            public void changed(EtcdCache.ChangeBatch news) {
                                 take(news);
                             }
 
@@ -88,8 +88,8 @@ public final class ClusterFeed implements AutoCloseable {
     public void start() {
         Thread.startVirtualThread(
                 () -> {
-                    Json.prepare(ClusterParts.MOVING);
-                    replica.follow(LIST_EVERY);
+                    Json.warmUp(ClusterParts.MOVING);
+                    replica.startSyncing(LIST_EVERY);
                 });
     }
 
@@ -130,16 +130,16 @@ public final class ClusterFeed implements AutoCloseable {
         replica.close();
     }
 
-    private synchronized void take(Replica.News news) {
+    private synchronized void take(EtcdCache.ChangeBatch news) {
         if (news.anew()) {
-            parts.values().forEach(ClusterParts::outlive);
+            parts.values().forEach(ClusterParts::markStaleAfterDataLoss);
         }
         Set<String> changed = new LinkedHashSet<>();
         for (KeyChange change : news.changes()) {
             Place place = Place.of(change.path());
             if (place != null
                     && partsOf(place.cluster)
-                            .take(
+                            .applyChange(
                                     place.part,
                                     change.json(),
                                     change.createRevision(),

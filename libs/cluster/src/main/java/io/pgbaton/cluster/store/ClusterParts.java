@@ -1,14 +1,14 @@
 package io.pgbaton.cluster.store;
 
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -70,7 +70,7 @@ final class ClusterParts {
      * @param json the new value; null if the key was deleted
      * @return whether the view may have changed
      */
-    boolean take(String part, @Nullable String json, long createRevision, long modRevision) {
+    boolean applyChange(String part, @Nullable String json, long createRevision, long modRevision) {
         Class<?> type = typeOf(part);
         if (type == null || (json == null && outlived.contains(part))) {
             return false;
@@ -82,7 +82,7 @@ final class ClusterParts {
         }
         try {
             Object value = Json.read(json, type);
-            replaceOutlived(part);
+            dropSuperseded(part);
             values.put(part, new Versioned<>(value, createRevision, modRevision));
             readDeclared(part);
         } catch (IllegalArgumentException e) {
@@ -99,7 +99,7 @@ final class ClusterParts {
      * etcd has now replaces the cached one. Keys that etcd lacks are dropped, except for those in
      * {@link #LASTING}.
      */
-    void outlive() {
+    void markStaleAfterDataLoss() {
         values.keySet().stream().filter(LASTING::contains).forEach(outlived::add);
     }
 
@@ -108,7 +108,7 @@ final class ClusterParts {
      * current cluster file is selected by revision, so keys from before and after the loss must
      * never be mixed.
      */
-    private void replaceOutlived(String part) {
+    private void dropSuperseded(String part) {
         Set<String> replaced = DECLARING.contains(part) ? DECLARING : Set.of(part);
         values.keySet().removeIf(known -> outlived.contains(known) && replaced.contains(known));
         outlived.removeAll(replaced);
@@ -150,7 +150,7 @@ final class ClusterParts {
             return;
         }
         DeclaredFile file = new DeclaredFile(get("spec"), get("file"), get("members"));
-        Optional<StoredSpec> declared = file.inForce();
+        Optional<StoredSpec> declared = file.current();
         if (declared.isEmpty()) {
             spec = null;
             specError = null;
@@ -161,7 +161,7 @@ final class ClusterParts {
 
     private void read(StoredSpec stored, DeclaredFile file) {
         try {
-            spec = file.whole(specReader.apply(stored));
+            spec = file.withDiscoveredMembers(specReader.apply(stored));
             specError = null;
         } catch (UnknownEngine e) {
             spec = null;
@@ -190,7 +190,7 @@ final class ClusterParts {
     private static @Nullable Class<?> typeOf(String part) {
         return switch (part) {
             case "spec", "file" -> StoredSpec.class;
-            case "members" -> Members.class;
+            case "members" -> PatroniMembers.class;
             case "identities" -> Identities.class;
             case "decider" -> Member.class;
             case "topology" -> Topology.class;
@@ -199,11 +199,11 @@ final class ClusterParts {
             case "hold" -> Hold.class;
             case "refusal" -> Refusal.class;
             case "switchover" -> SwitchoverRequest.class;
-            case "failover" -> FailoverRequest.class;
+            case "failover" -> ForcedFailoverRequest.class;
             case "restart" -> RestartRequest.class;
             case "restoration" -> Restoration.class;
             case "major-upgrade" -> MajorUpgrade.class;
-            case "site-take" -> SiteTake.class;
+            case "site-take" -> SiteActivationRequest.class;
             default -> null;
         };
     }

@@ -45,7 +45,7 @@ public final class ClusterSnapshot {
     }
 
     /** Returns the stored cluster file. */
-    public DeclaredFile declared() {
+    public DeclaredFile declaredFile() {
         return new DeclaredFile(
                 get(Key.spec(cluster)).orElse(null),
                 get(Key.file(cluster)).orElse(null),
@@ -67,7 +67,7 @@ public final class ClusterSnapshot {
     }
 
     /** Returns a cluster file with each node at the address where it was last identified. */
-    public ClusterSpec effective(ClusterSpec declared) {
+    public ClusterSpec effectiveSpec(ClusterSpec declared) {
         KnownServers servers = servers(declared);
         return servers == null ? declared : servers.effective();
     }

@@ -1,12 +1,12 @@
 package io.pgbaton.cluster.store;
 
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.SiteTake;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -36,11 +36,11 @@ public record ClusterView(
         @Nullable Versioned<Hold> hold,
         @Nullable Versioned<Refusal> refusal,
         @Nullable Versioned<SwitchoverRequest> switchover,
-        @Nullable Versioned<FailoverRequest> failover,
+        @Nullable Versioned<ForcedFailoverRequest> failover,
         @Nullable Versioned<RestartRequest> restart,
         @Nullable Versioned<Restoration> restoration,
         @Nullable Versioned<MajorUpgrade> majorUpgrade,
-        @Nullable Versioned<SiteTake> siteTake,
+        @Nullable Versioned<SiteActivationRequest> siteTake,
         @Nullable KnownServers servers) {
 
     /** Returns whether a recovery is running, that is, the journal is not in a terminal phase. */
@@ -49,15 +49,17 @@ public record ClusterView(
     }
 
     /** Returns whether the primary is at the other site. */
-    public boolean follows() {
-        return spec != null && topology != null && spec.isFar(topology.value().primary());
+    public boolean hasRemotePrimary() {
+        return spec != null && topology != null && spec.isRemote(topology.value().primary());
     }
 
     /**
      * Returns whether this site has no stable primary: a failover or switchover is running, the
      * primary is at the other site, or an in-place restore is running.
      */
-    public boolean unsettled() {
-        return recovering() || follows() || (restoration != null && !restoration.value().over());
+    public boolean lacksStablePrimary() {
+        return recovering()
+                || hasRemotePrimary()
+                || (restoration != null && !restoration.value().hasEnded());
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 public record Configurator(String id, Set<String> pools) {
 
     /** Returns whether this pool-configurator manages the named pool. */
-    public boolean leads(String pool) {
+    public boolean manages(String pool) {
         return pools.isEmpty() || pools.contains(pool);
     }
 }

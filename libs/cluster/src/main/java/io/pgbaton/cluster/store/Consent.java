@@ -19,7 +19,7 @@ public record Consent(String author, Instant at) {
     private static final Duration HOLDS = Duration.ofHours(1);
 
     /** Returns whether this consent is still valid. */
-    public boolean holds(Instant now) {
+    public boolean validAt(Instant now) {
         return now.isBefore(at.plus(HOLDS));
     }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record DeclaredFile(
         @Nullable Versioned<StoredSpec> spec,
         @Nullable Versioned<StoredSpec> file,
-        @Nullable Versioned<Members> members) {
+        @Nullable Versioned<PatroniMembers> members) {
 
     /** Reads the stored file of one cluster from etcd. */
     public static DeclaredFile of(Store store, String cluster) {
@@ -37,7 +37,7 @@ public record DeclaredFile(
     }
 
     /** Returns the current cluster file's text; empty if none is stored. */
-    public Optional<StoredSpec> inForce() {
+    public Optional<StoredSpec> current() {
         boolean whole = file != null && (spec == null || file.modRevision() >= spec.modRevision());
         return Optional.ofNullable(whole ? file : spec).map(Versioned::value);
     }
@@ -45,17 +45,18 @@ public record DeclaredFile(
     /**
      * Parses the current cluster file; returns empty if none is stored.
      *
-     * @throws RuntimeException as {@link ClusterSpecReader#stored} does
+     * @throws RuntimeException as {@link ClusterSpecReader#readStored} does
      */
     public Optional<ClusterSpec> read() {
-        return inForce().map(stored -> whole(ClusterSpecReader.stored(stored.yaml())));
+        return current()
+                .map(stored -> withDiscoveredMembers(ClusterSpecReader.readStored(stored.yaml())));
     }
 
     /**
      * Parses the current cluster file; returns empty if none is stored or this version cannot parse
      * it.
      */
-    public Optional<ClusterSpec> readable() {
+    public Optional<ClusterSpec> readIfParsable() {
         try {
             return read();
         } catch (InvalidSpec | UnknownEngine e) {
@@ -64,8 +65,8 @@ public record DeclaredFile(
     }
 
     /** Adds the discovered members to a parsed cluster file that does not list its nodes. */
-    ClusterSpec whole(ClusterSpec read) {
-        return read.engine().findsNodes() && members != null
+    ClusterSpec withDiscoveredMembers(ClusterSpec read) {
+        return read.engine().discoversNodes() && members != null
                 ? read.withNodes(members.value().nodes())
                 : read;
     }
@@ -75,7 +76,7 @@ public record DeclaredFile(
      * has validated. Write them in one transaction and in this order, so that a watcher that
      * processes one key at a time sees either the old file or the new one.
      */
-    public List<Change<?>> replacedBy(StoredSpec next, ClusterSpec read) {
+    public List<Change<?>> changesToReplaceWith(StoredSpec next, ClusterSpec read) {
         Optional<String> first = FirstReleaseFormat.of(next.yaml(), read);
         boolean whole = first.filter(next.yaml()::equals).isPresent();
         List<Change<?>> changes = new ArrayList<>();

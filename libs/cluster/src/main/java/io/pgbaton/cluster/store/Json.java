@@ -25,7 +25,7 @@ public final class Json {
      * Makes the mapper introspect the given types now. It would otherwise do so on first use, which
      * adds several tenths of a second to a failover.
      */
-    static void prepare(List<Class<?>> types) {
+    static void warmUp(List<Class<?>> types) {
         types.forEach(
                 type -> {
                     MAPPER.writerFor(type);

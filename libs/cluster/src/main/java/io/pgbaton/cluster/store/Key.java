@@ -2,29 +2,29 @@ package io.pgbaton.cluster.store;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.FleetLedger;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoredNode;
+import io.pgbaton.cluster.domain.RestoreProgress;
 import io.pgbaton.cluster.domain.RoleSecrets;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.SiteTake;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.StartToken;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.domain.UpgradeRehearsal;
-import io.pgbaton.cluster.domain.UpgradedNode;
 import java.time.Instant;
 
 /**
@@ -82,8 +82,8 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key of one firing alert. */
-    public static Key<StandingAlert> alert(String cluster, String alert, String subject) {
-        return new Key<>(alertsPrefix(cluster) + alert + "/" + subject, StandingAlert.class);
+    public static Key<FiringAlert> alert(String cluster, String alert, String subject) {
+        return new Key<>(alertsPrefix(cluster) + alert + "/" + subject, FiringAlert.class);
     }
 
     /** Returns the prefix of a cluster's epoch records. */
@@ -110,8 +110,8 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key that lists the nodes of a cluster whose file does not list them. */
-    public static Key<Members> members(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "members", Members.class);
+    public static Key<PatroniMembers> members(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "members", PatroniMembers.class);
     }
 
     /** Returns the key of the servers that were identified as the cluster's nodes. */
@@ -181,8 +181,8 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key of the forecast of what would happen if one more component failed. */
-    public static Key<Outlook> outlook(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "outlook", Outlook.class);
+    public static Key<FailureForecast> outlook(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "outlook", FailureForecast.class);
     }
 
     public static Key<Hold> hold(String cluster) {
@@ -195,8 +195,8 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key of the latest forced failover request and its result. */
-    public static Key<FailoverRequest> failover(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "failover", FailoverRequest.class);
+    public static Key<ForcedFailoverRequest> failover(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "failover", ForcedFailoverRequest.class);
     }
 
     /**
@@ -211,8 +211,8 @@ public record Key<T>(String path, Class<T> type) {
      * Returns the key that flags a cluster's keys as restored from an older copy, and therefore
      * possibly outdated.
      */
-    public static Key<PutBack> putBack(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "put-back", PutBack.class);
+    public static Key<RestoredKeysFlag> putBack(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "put-back", RestoredKeysFlag.class);
     }
 
     /** Returns the key of the latest rolling restart request and its progress. */
@@ -242,8 +242,8 @@ public record Key<T>(String path, Class<T> type) {
      * Returns the key of one node's progress in an in-place restore, which is written from the
      * node's host.
      */
-    public static Key<RestoredNode> restored(String cluster, String node) {
-        return new Key<>(restoredPrefix(cluster) + node, RestoredNode.class);
+    public static Key<RestoreProgress> restored(String cluster, String node) {
+        return new Key<>(restoredPrefix(cluster) + node, RestoreProgress.class);
     }
 
     /** Returns the key of the latest major upgrade request and its result. */
@@ -265,8 +265,8 @@ public record Key<T>(String path, Class<T> type) {
      * Returns the key of one node's progress in a major upgrade, which is written from the node's
      * host.
      */
-    public static Key<UpgradedNode> upgraded(String cluster, String node) {
-        return new Key<>(upgradedPrefix(cluster) + node, UpgradedNode.class);
+    public static Key<UpgradeProgress> upgraded(String cluster, String node) {
+        return new Key<>(upgradedPrefix(cluster) + node, UpgradeProgress.class);
     }
 
     /** Returns the key of the state of the two sites on which the decider bases its decisions. */
@@ -280,8 +280,8 @@ public record Key<T>(String path, Class<T> type) {
     }
 
     /** Returns the key of the latest request to make this site active, and its result. */
-    public static Key<SiteTake> siteTake(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "site-take", SiteTake.class);
+    public static Key<SiteActivationRequest> siteTake(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "site-take", SiteActivationRequest.class);
     }
 
     /** Returns the key that lists the recent automatic failovers of all clusters. */
@@ -301,8 +301,8 @@ public record Key<T>(String path, Class<T> type) {
      * Returns the key of the decider's verdict on an unhealthy primary. The key is absent while the
      * primary is healthy.
      */
-    public static Key<StandingVerdict> verdict(String cluster) {
-        return new Key<>(clusterPrefix(cluster) + "verdict", StandingVerdict.class);
+    public static Key<CurrentVerdict> verdict(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "verdict", CurrentVerdict.class);
     }
 
     public static Key<Member> monitor(String vantage, String id) {
@@ -355,8 +355,8 @@ public record Key<T>(String path, Class<T> type) {
      * Returns the key that lists the databases or standbys of a pool that an operator has paused or
      * detached.
      */
-    public static Key<ByHand> byHand(String cluster, String pool) {
-        return new Key<>(ROOT + "by-hand/" + cluster + "/" + pool, ByHand.class);
+    public static Key<ManualPoolOverride> byHand(String cluster, String pool) {
+        return new Key<>(ROOT + "by-hand/" + cluster + "/" + pool, ManualPoolOverride.class);
     }
 
     /**

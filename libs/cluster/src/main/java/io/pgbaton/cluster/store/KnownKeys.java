@@ -30,7 +30,7 @@ final class KnownKeys {
     private long newest;
 
     /** Returns the highest revision that etcd is known to have reached. */
-    long newest() {
+    long highestRevision() {
         return newest;
     }
 
@@ -43,7 +43,7 @@ final class KnownKeys {
     }
 
     /** Applies a watch event, and returns whether it was newer than the known state. */
-    boolean take(KeyChange change) {
+    boolean apply(KeyChange change) {
         newest = Math.max(newest, change.modRevision());
         String path = change.path();
         if (change.modRevision() <= Math.max(listed, revision(path))) {
@@ -62,7 +62,7 @@ final class KnownKeys {
     /**
      * Applies a listing that is consistent with the known state, and returns the resulting changes.
      */
-    List<KeyChange> take(Snapshot list) {
+    List<KeyChange> apply(Snapshot list) {
         List<KeyChange> changes = new ArrayList<>();
         Set<String> present = new HashSet<>();
         list.entries().forEach(entry -> present.add(entry.path()));
@@ -90,13 +90,13 @@ final class KnownKeys {
      * @return a deletion for each known key that the listing lacks, followed by all keys in the
      *     listing
      */
-    List<KeyChange> begin(Snapshot list) {
+    List<KeyChange> resetTo(Snapshot list) {
         Set<String> before = new HashSet<>(entries.keySet());
         entries.clear();
         gone.clear();
         listed = 0;
         newest = 0;
-        List<KeyChange> all = take(list);
+        List<KeyChange> all = apply(list);
         before.removeAll(entries.keySet());
         List<KeyChange> changes = new ArrayList<>();
         before.forEach(path -> changes.add(new KeyChange(path, null, 0, list.revision())));
@@ -112,12 +112,12 @@ final class KnownKeys {
      *
      * @param known the value of {@link #newest} before the listing was requested
      */
-    boolean contradicts(Snapshot list, long known) {
+    boolean showsDataLoss(Snapshot list, long known) {
         return list.revision() < known
-                || list.entries().stream().anyMatch(entry -> contradicts(entry, list.revision()));
+                || list.entries().stream().anyMatch(entry -> showsDataLoss(entry, list.revision()));
     }
 
-    private boolean contradicts(RawEntry entry, long at) {
+    private boolean showsDataLoss(RawEntry entry, long at) {
         long known = revision(entry.path());
         if (entry.modRevision() == known) {
             return !entry.equals(entries.get(entry.path()));

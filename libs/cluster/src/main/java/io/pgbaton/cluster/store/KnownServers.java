@@ -1,9 +1,9 @@
 package io.pgbaton.cluster.store;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.PrimaryCheck;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.Topology;
@@ -85,7 +85,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
      * Returns why the server at a node's effective address must not be used as that node; empty if
      * it may.
      */
-    public Optional<String> objection(String node, ServerFacts facts) {
+    public Optional<String> rejectionReason(String node, ServerFacts facts) {
         if (isRecorded(node, facts)) {
             return Optional.empty();
         }
@@ -98,8 +98,8 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
                 identity.rejects(facts.instance())
                         || (known != null && !known.sameAddress(facts.instance()));
         return contradiction(node, facts)
-                .or(() -> unarmed(node, facts))
-                .or(() -> demoted(node, facts))
+                .or(() -> asynchronousPrimaryObjection(node, facts))
+                .or(() -> standbyAtPrimaryAddressObjection(node, facts))
                 .or(
                         () ->
                                 other
@@ -137,7 +137,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
      * Returns an objection if the server claims to be the primary, but commits without waiting for
      * standbys although it should.
      */
-    public Optional<String> unarmed(String node, ServerFacts facts) {
+    public Optional<String> asynchronousPrimaryObjection(String node, ServerFacts facts) {
         return claimsPrimary(node, facts) && alwaysSynchronous() && !facts.waitsForStandbys()
                 ? Optional.of(
                         "it is a primary with empty synchronous_standby_names, unlike " + node)
@@ -148,7 +148,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
      * Returns an objection if a server at the primary's address is in recovery. A restored copy
      * starts in recovery, and keeps its start time when it is promoted.
      */
-    private Optional<String> demoted(String node, ServerFacts facts) {
+    private Optional<String> standbyAtPrimaryAddressObjection(String node, ServerFacts facts) {
         return isSealedPrimary(node, facts) && facts.standby() && server(node) != null
                 ? Optional.of("it is in recovery, and " + node + " is the primary")
                 : Optional.empty();
@@ -156,7 +156,7 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
 
     /** Returns whether a server responds at the primary's address but is not that primary. */
     public boolean posesAsPrimary(String node, ServerFacts facts) {
-        return isSealedPrimary(node, facts) && objection(node, facts).isPresent();
+        return isSealedPrimary(node, facts) && rejectionReason(node, facts).isPresent();
     }
 
     /** Returns the condition by which pools recognize the primary. */
@@ -180,6 +180,6 @@ public record KnownServers(ClusterSpec declared, Identities identities, Topology
 
     private boolean alwaysSynchronous() {
         return declared.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
-                && topology.rules().stream().allMatch(DurabilityRule::synchronous);
+                && topology.rules().stream().allMatch(QuorumRule::synchronous);
     }
 }

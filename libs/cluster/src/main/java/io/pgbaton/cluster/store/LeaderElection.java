@@ -41,7 +41,7 @@ public final class LeaderElection implements AutoCloseable {
          * Called when this process is elected. The listener should return quickly, and must check
          * the lease before every step that it takes as leader.
          */
-        void onElected(Fence fence, Lease lease);
+        void onElected(LeaderGuard fence, Lease lease);
 
         /** Called when the term ends, because the lease was lost or the election was closed. */
         void onLost();
@@ -172,7 +172,7 @@ public final class LeaderElection implements AutoCloseable {
         try (Lease lease = store.lease(ttl)) {
             OptionalLong token = create(lease);
             if (token.isPresent()) {
-                serve(new Fence(key, token.getAsLong()), lease);
+                serve(new LeaderGuard(key, token.getAsLong()), lease);
             }
         }
     }
@@ -184,7 +184,7 @@ public final class LeaderElection implements AutoCloseable {
         boolean decider = key.path().startsWith(Key.clustersPrefix());
         Member self = new Member(id, address, Instant.now(), decider ? true : null);
         try {
-            return store.commit(null, List.of(Change.create(key, self).leased(lease.id())));
+            return store.commit(null, List.of(Change.create(key, self).withLease(lease.id())));
         } catch (StoreUnavailable e) {
             Optional<Versioned<Member>> found = store.get(key);
             return found.isPresent() && found.get().value().equals(self)
@@ -193,7 +193,7 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private void serve(Fence fence, Lease lease) {
+    private void serve(LeaderGuard fence, Lease lease) {
         LOG.infof("elected leader key=%s token=%d", key.path(), fence.token());
         lease.onLost(wake::release);
         listener.onElected(fence, lease);
@@ -208,7 +208,7 @@ public final class LeaderElection implements AutoCloseable {
      * Returns whether the leader key is still the one that this process created. Returns true if
      * etcd is unavailable, because the lease ends the term in any case.
      */
-    private boolean stillOurs(Fence fence) {
+    private boolean stillOurs(LeaderGuard fence) {
         try {
             return store.get(key).filter(k -> k.createRevision() == fence.token()).isPresent();
         } catch (StoreUnavailable e) {

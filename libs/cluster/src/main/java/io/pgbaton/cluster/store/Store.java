@@ -36,7 +36,7 @@ public interface Store extends AutoCloseable {
      * @throws StoreUnavailable if no response arrived; <em>the changes may have been applied</em>,
      *     so read them back
      */
-    OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes);
+    OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes);
 
     /**
      * Watches a prefix, starting after a snapshot. Events are delivered in order, one call at a

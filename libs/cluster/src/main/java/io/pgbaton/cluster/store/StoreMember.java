@@ -18,7 +18,7 @@ public record StoreMember(
     private static final int NEARLY = 80;
 
     /** Returns whether the member's database is close to its quota, but not yet full. */
-    public boolean filling() {
+    public boolean nearQuota() {
         return !full && quota > 0 && size / (double) quota * 100 >= NEARLY;
     }
 }

@@ -39,7 +39,7 @@ public record CertificateFlaw(Kind kind, String text) {
     }
 
     /** Returns the {@link #text} of a failure's certificate problem; null if it has none. */
-    public static @Nullable String words(@Nullable Throwable failure) {
+    public static @Nullable String describe(@Nullable Throwable failure) {
         return of(failure).map(CertificateFlaw::text).orElse(null);
     }
 

@@ -37,7 +37,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
      * @param authority the CA file; null to use the system trust store
      */
     ServerTrust(@Nullable Path authority) {
-        this(authority, SystemAuthorities::file);
+        this(authority, SystemTrustStore::file);
     }
 
     /**

@@ -32,7 +32,7 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
      *
      * @throws UnusablePem if the CA file is currently unusable
      */
-    public X509ExtendedTrustManager trust() {
+    public X509ExtendedTrustManager trustManager() {
         return new ServerTrust(authority);
     }
 
@@ -42,15 +42,15 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
      *
      * @throws UnusablePem if the certificate or key file is currently unusable
      */
-    public @Nullable X509ExtendedKeyManager identity() {
-        return identity(null);
+    public @Nullable X509ExtendedKeyManager keyManager() {
+        return keyManager(null);
     }
 
     /**
-     * Returns the key manager like {@link #identity()}, for a key that may be encrypted. The
+     * Returns the key manager like {@link #keyManager()}, for a key that may be encrypted. The
      * passphrase is null if none was given.
      */
-    public @Nullable X509ExtendedKeyManager identity(@Nullable String passphrase) {
+    public @Nullable X509ExtendedKeyManager keyManager(@Nullable String passphrase) {
         return certificate == null || key == null
                 ? null
                 : new ClientIdentity(certificate, key, passphrase);
@@ -63,12 +63,12 @@ public record TlsFiles(@Nullable Path authority, @Nullable Path certificate, @Nu
      * @throws UnusablePem if a file is currently unusable
      */
     public SSLContext context() {
-        X509ExtendedKeyManager identity = identity();
+        X509ExtendedKeyManager identity = keyManager();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     identity == null ? null : new KeyManager[] {identity},
-                    new X509ExtendedTrustManager[] {trust()},
+                    new X509ExtendedTrustManager[] {trustManager()},
                     null);
             return context;
         } catch (GeneralSecurityException e) {

@@ -98,8 +98,9 @@ class ConnectionStringTest {
         assertThat(string.servers())
                 .extracting(NodeAddress::host)
                 .containsExactly("10.0.0.1", "10.0.0.2");
-        assertThat(string.hostName(ConnectionString.at("10.0.0.2", 5432))).isEqualTo("db");
-        assertThat(string.hostName(ConnectionString.at("10.0.0.3", 5432))).isEqualTo("10.0.0.3");
+        assertThat(string.hostName(ConnectionString.addressOf("10.0.0.2", 5432))).isEqualTo("db");
+        assertThat(string.hostName(ConnectionString.addressOf("10.0.0.3", 5432)))
+                .isEqualTo("10.0.0.3");
     }
 
     @Test

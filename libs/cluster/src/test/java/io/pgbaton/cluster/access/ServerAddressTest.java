@@ -28,7 +28,8 @@ class ServerAddressTest {
         "' 10.0.0.1:6432 ',                  '',       10.0.0.1,         6432, ''",
         "müller.example:80,                  '',       xn--mller-kva.example, 80, ''",
     })
-    void shouldParseCommonAddressForms(String text, String scheme, String host, int port, String rest) {
+    void shouldParseCommonAddressForms(
+            String text, String scheme, String host, int port, String rest) {
         assertThat(ServerAddress.parse(text))
                 .isEqualTo(new ServerAddress(scheme, null, host, port, rest));
     }

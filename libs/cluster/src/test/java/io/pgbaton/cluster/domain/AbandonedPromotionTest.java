@@ -17,7 +17,7 @@ class AbandonedPromotionTest {
     @Test
     void shouldIncludeTheCandidateOnceThePromotionMayHaveBeenSent() {
         // When
-        Set<String> promoted = in(RecoveryPhase.PROMOTING).promotedHere(NODES);
+        Set<String> promoted = in(RecoveryPhase.PROMOTING).nodesThatMayHavePromotion(NODES);
 
         // Then
         assertThat(promoted).containsExactly("pg2");
@@ -26,7 +26,7 @@ class AbandonedPromotionTest {
     @Test
     void shouldIncludeAllNodesOnceOthersMayFollowTheCandidate() {
         // When
-        Set<String> promoted = in(RecoveryPhase.SEALING).promotedHere(NODES);
+        Set<String> promoted = in(RecoveryPhase.SEALING).nodesThatMayHavePromotion(NODES);
 
         // Then
         assertThat(promoted).containsExactly("pg1", "pg2", "pg3");
@@ -36,22 +36,21 @@ class AbandonedPromotionTest {
     void shouldIncludeNoNodeIfNoCandidateWasChosen() {
         // Given
         Journal revoking = begun();
-        Journal readopting = begun().in(RecoveryPhase.READOPTING);
+        Journal readopting = begun().withPhase(RecoveryPhase.READOPTING);
 
         // When, Then
-        assertThat(revoking.promotedHere(NODES)).isEmpty();
-        assertThat(readopting.promotedHere(NODES)).isEmpty();
+        assertThat(revoking.nodesThatMayHavePromotion(NODES)).isEmpty();
+        assertThat(readopting.nodesThatMayHavePromotion(NODES)).isEmpty();
     }
 
     private static Journal in(RecoveryPhase phase) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(5), "pg2", new TreeSet<>(List.of("pg3")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(5), "pg2", new TreeSet<>(List.of("pg3")), 1);
         Journal promoting =
-                begun().choosing(
+                begun().withCandidate(
                                 new Journal.Candidate(
                                         "pg2", rule, new Fork(1, new Lsn(1000), null)),
                                 Map.of());
-        return phase == RecoveryPhase.PROMOTING ? promoting : promoting.in(phase);
+        return phase == RecoveryPhase.PROMOTING ? promoting : promoting.withPhase(phase);
     }
 
     private static Journal begun() {

@@ -12,19 +12,19 @@ class BackupRunTest {
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
     private static final Instant LATER = NOON.plusSeconds(60);
 
-    private final BackupRun asked = BackupRun.ask("1", "ann", NOON, true);
+    private final BackupRun asked = BackupRun.request("1", "ann", NOON, true);
 
     @Test
     void shouldWaitUntilItBegins() {
         // When
-        BackupRun running = asked.begun(LATER).at("copies pg1");
+        BackupRun running = asked.withNextAttempt(LATER).withActivity("copies pg1");
 
         // Then
         assertThat(asked.waiting()).isTrue();
-        assertThat(asked.tried()).isFalse();
+        assertThat(asked.wasStarted()).isFalse();
         assertThat(running.waiting()).isFalse();
-        assertThat(running.tried()).isTrue();
-        assertThat(running.over()).isFalse();
+        assertThat(running.wasStarted()).isTrue();
+        assertThat(running.hasEnded()).isFalse();
         assertThat(running.began()).isEqualTo(LATER);
         assertThat(running.answer()).isEqualTo("copies pg1");
     }
@@ -32,7 +32,8 @@ class BackupRunTest {
     @Test
     void shouldCountAttemptsAndKeepTheRequestDetails() {
         // When
-        BackupRun second = asked.begun(NOON).again(LATER, "no space").begun(LATER);
+        BackupRun second =
+                asked.withNextAttempt(NOON).awaitingRetry(LATER, "no space").withNextAttempt(LATER);
 
         // Then
         assertThat(second.tries()).isEqualTo(2);
@@ -44,9 +45,9 @@ class BackupRunTest {
     @Test
     void shouldBeFinishedAfterAnyOutcome() {
         // Given
-        BackupRun.Proof proof =
-                new BackupRun.Proof("b1", NOON, Duration.ofSeconds(1), Duration.ofSeconds(9));
-        BackupRun running = asked.begun(NOON);
+        BackupRun.DrillResult proof =
+                new BackupRun.DrillResult("b1", NOON, Duration.ofSeconds(1), Duration.ofSeconds(9));
+        BackupRun running = asked.withNextAttempt(NOON);
 
         // When
         BackupRun done = running.done(LATER, "b1", proof);
@@ -54,20 +55,20 @@ class BackupRunTest {
         BackupRun cancelled = asked.cancelled("by ann");
 
         // Then
-        assertThat(done.over()).isTrue();
+        assertThat(done.hasEnded()).isTrue();
         assertThat(done.state()).isEqualTo(State.DONE);
         assertThat(done.proof()).isEqualTo(proof);
         assertThat(done.ended()).isEqualTo(LATER);
-        assertThat(failed.over()).isTrue();
+        assertThat(failed.hasEnded()).isTrue();
         assertThat(failed.state()).isEqualTo(State.FAILED);
         assertThat(failed.answer()).isEqualTo("no space");
-        assertThat(cancelled.over()).isTrue();
-        assertThat(cancelled.tried()).isFalse();
+        assertThat(cancelled.hasEnded()).isTrue();
+        assertThat(cancelled.wasStarted()).isFalse();
     }
 
     @Test
     void shouldDistinguishManualFromScheduledRuns() {
         assertThat(asked.scheduled()).isFalse();
-        assertThat(BackupRun.ask("2", BackupRun.SCHEDULE, NOON).scheduled()).isTrue();
+        assertThat(BackupRun.request("2", BackupRun.SCHEDULE, NOON).scheduled()).isTrue();
     }
 }

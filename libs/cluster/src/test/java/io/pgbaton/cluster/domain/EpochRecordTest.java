@@ -72,7 +72,8 @@ class EpochRecordTest {
     @Test
     void shouldKeepListedNodesWhenMoreAreAddedToTheRecloneList() {
         // When
-        EpochRecord more = record(EpochRecord.Outcome.ABANDONED).toReclone(List.of("pg3", "pg1"));
+        EpochRecord more =
+                record(EpochRecord.Outcome.ABANDONED).withNodesToReclone(List.of("pg3", "pg1"));
 
         // Then
         assertThat(more.toReclone()).containsExactly("pg1", "pg2", "pg3");

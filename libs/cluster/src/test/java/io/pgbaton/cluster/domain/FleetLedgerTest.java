@@ -14,22 +14,24 @@ class FleetLedgerTest {
 
     private final FleetLedger two =
             FleetLedger.EMPTY
-                    .with("orders", NOW.minusSeconds(50), MINUTE)
-                    .with("users", NOW.minusSeconds(10), MINUTE);
+                    .withFailover("orders", NOW.minusSeconds(50), MINUTE)
+                    .withFailover("users", NOW.minusSeconds(10), MINUTE);
 
     @Test
     void shouldCountOtherClustersWithinTheWindow() {
         // Then
-        assertThat(two.others("bills", NOW, MINUTE)).containsExactly("orders", "users");
-        assertThat(two.others("users", NOW, MINUTE)).containsExactly("orders");
-        assertThat(two.others("bills", NOW.plusSeconds(10), MINUTE)).containsExactly("users");
-        assertThat(two.others("bills", NOW.plusSeconds(50), MINUTE)).isEmpty();
+        assertThat(two.otherRecentClusters("bills", NOW, MINUTE))
+                .containsExactly("orders", "users");
+        assertThat(two.otherRecentClusters("users", NOW, MINUTE)).containsExactly("orders");
+        assertThat(two.otherRecentClusters("bills", NOW.plusSeconds(10), MINUTE))
+                .containsExactly("users");
+        assertThat(two.otherRecentClusters("bills", NOW.plusSeconds(50), MINUTE)).isEmpty();
     }
 
     @Test
     void shouldCountAClusterOnceAndDropExpiredEntries() {
         // When
-        FleetLedger next = two.with("users", NOW.plusSeconds(30), MINUTE);
+        FleetLedger next = two.withFailover("users", NOW.plusSeconds(30), MINUTE);
 
         // Then
         assertThat(next.begun())
@@ -39,10 +41,10 @@ class FleetLedgerTest {
     @Test
     void shouldCountEntriesWithAFutureTimestamp() {
         // Given
-        FleetLedger ahead = FleetLedger.EMPTY.with("orders", NOW.plusSeconds(5), MINUTE);
+        FleetLedger ahead = FleetLedger.EMPTY.withFailover("orders", NOW.plusSeconds(5), MINUTE);
 
         // Then
-        assertThat(ahead.others("users", NOW, MINUTE)).containsExactly("orders");
+        assertThat(ahead.otherRecentClusters("users", NOW, MINUTE)).containsExactly("orders");
     }
 
     @Test

@@ -25,8 +25,8 @@ class ForkTest {
     })
     void shouldBeReachedByWalThatHasEveryCompleteRecord(int timeline, long end, boolean reached) {
         // Given
-        Position log =
-                new Position(
+        WalPosition log =
+                new WalPosition(
                         new Marker(new Epoch(1), "pg1", new Lsn(1)),
                         new TimelineHistory(timeline, List.of()),
                         new Lsn(end));
@@ -46,17 +46,18 @@ class ForkTest {
         "3, 1200, true, 990",
         "2, 1000, false, 990"
     })
-    void shouldMatchATimelineSwitchAtItsLastCompleteRecordOrLater(int from, long at, boolean left, long shared) {
+    void shouldMatchATimelineSwitchAtItsLastCompleteRecordOrLater(
+            int from, long at, boolean left, long shared) {
         // Given
         TimelineHistory history =
                 new TimelineHistory(5, List.of(new TimelineHistory.Switch(from, new Lsn(at))));
 
         // When
-        boolean now = fork.isLeftBy(history);
+        boolean now = fork.isBranchedFromBy(history);
 
         // Then
         assertThat(now).isEqualTo(left);
-        assertThat(fork.sharedWith(history)).isEqualTo(new Lsn(shared));
+        assertThat(fork.lastCommonLsn(history)).isEqualTo(new Lsn(shared));
     }
 
     /** Older versions did not record the end of the last complete WAL record in the journal. */
@@ -69,10 +70,10 @@ class ForkTest {
                 new TimelineHistory(4, List.of(new TimelineHistory.Switch(3, new Lsn(at))));
 
         // When
-        Lsn end = older.sharedWith(history);
+        Lsn end = older.lastCommonLsn(history);
 
         // Then
         assertThat(end).isEqualTo(new Lsn(shared));
-        assertThat(older.isLeftBy(history)).isTrue();
+        assertThat(older.isBranchedFromBy(history)).isTrue();
     }
 }

@@ -18,9 +18,9 @@ class HoldTest {
         // When
         List<Boolean> inForce =
                 List.of(
-                        hold.inForce(NOW),
-                        hold.inForce(NOW.plusMillis(8999)),
-                        hold.inForce(NOW.plusSeconds(9)));
+                        hold.isActiveAt(NOW),
+                        hold.isActiveAt(NOW.plusMillis(8999)),
+                        hold.isActiveAt(NOW.plusSeconds(9)));
 
         // Then
         assertThat(inForce).containsExactly(true, true, false);
@@ -32,7 +32,7 @@ class HoldTest {
         Hold hold = new Hold(Hold.Kind.OPERATOR, "ann", "disk swap", NOW, null);
 
         // When
-        boolean inForce = hold.inForce(NOW.plusSeconds(1_000_000_000));
+        boolean inForce = hold.isActiveAt(NOW.plusSeconds(1_000_000_000));
 
         // Then
         assertThat(inForce).isTrue();

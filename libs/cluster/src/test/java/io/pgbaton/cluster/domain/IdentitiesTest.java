@@ -27,8 +27,8 @@ class IdentitiesTest {
 
     @Test
     void shouldDropRoutesFromAndToARemovedNode() {
-        assertThat(identities.of(List.of("pg1")).routes()).isEmpty();
-        assertThat(identities.of(List.of("pg1", "pg2"))).isEqualTo(identities);
+        assertThat(identities.restrictedTo(List.of("pg1")).routes()).isEmpty();
+        assertThat(identities.restrictedTo(List.of("pg1", "pg2"))).isEqualTo(identities);
     }
 
     private static NodeIdentity server(long started, String peer) {

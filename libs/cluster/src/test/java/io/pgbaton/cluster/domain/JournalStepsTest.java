@@ -16,15 +16,16 @@ class JournalStepsTest {
     @Test
     void shouldCountAsForcedOnlyIfAStepRecordsIt() {
         // Given
-        Journal ran = begun.with(step("revoked", "pg2, pg3"));
+        Journal ran = begun.withStep(step("revoked", "pg2, pg3"));
 
         // When
-        Journal ordered = ran.with(step(Journal.ORDERED, "ada")).with(step("chosen", "pg2"));
+        Journal ordered =
+                ran.withStep(step(Journal.FORCED_STEP, "ada")).withStep(step("chosen", "pg2"));
 
         // Then
-        assertThat(begun.ordered()).isFalse();
-        assertThat(ran.ordered()).isFalse();
-        assertThat(ordered.ordered()).isTrue();
+        assertThat(begun.forced()).isFalse();
+        assertThat(ran.forced()).isFalse();
+        assertThat(ordered.forced()).isTrue();
     }
 
     /**
@@ -34,17 +35,18 @@ class JournalStepsTest {
     @Test
     void shouldReportTheLastReasonWhyItWasAborted() {
         // Given
-        Journal ran = begun.with(step("paused", "2 pools")).with(step(Journal.GIVEN_UP, null));
+        Journal ran =
+                begun.withStep(step("paused", "2 pools")).withStep(step(Journal.GIVEN_UP, null));
 
         // When
         Journal twice =
-                ran.with(step(Journal.GIVEN_UP, "pg2 is behind"))
-                        .with(step(Journal.GIVEN_UP, "pg2 is gone"))
-                        .with(step("re-adopted", "pg1"));
+                ran.withStep(step(Journal.GIVEN_UP, "pg2 is behind"))
+                        .withStep(step(Journal.GIVEN_UP, "pg2 is gone"))
+                        .withStep(step("re-adopted", "pg1"));
 
         // Then
-        assertThat(ran.givenUpFor()).isEmpty();
-        assertThat(twice.givenUpFor()).contains("pg2 is gone");
+        assertThat(ran.abortReason()).isEmpty();
+        assertThat(twice.abortReason()).contains("pg2 is gone");
     }
 
     private static Journal.Step step(String name, @Nullable String detail) {

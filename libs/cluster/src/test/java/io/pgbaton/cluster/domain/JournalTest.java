@@ -40,42 +40,43 @@ class JournalTest {
     @Test
     void shouldKeepTheChosenCandidateAndTheRestoreCommands() {
         // When
-        Journal chosen = fresh.choosing(candidate("pg2"), Map.of("pg3", "cp %f %p"));
+        Journal chosen = fresh.withCandidate(candidate("pg2"), Map.of("pg3", "cp %f %p"));
 
         // Then
         assertThat(chosen.phase()).isEqualTo(RecoveryPhase.PROMOTING);
         assertThat(chosen.candidate()).isEqualTo(candidate("pg2"));
         assertThat(chosen.restoreCommands()).containsExactly(Map.entry("pg3", "cp %f %p"));
-        assertThat(chosen.in(RecoveryPhase.SEALING).candidate()).isEqualTo(candidate("pg2"));
-        assertThat(chosen.in(RecoveryPhase.SEALING).restoreCommands())
+        assertThat(chosen.withPhase(RecoveryPhase.SEALING).candidate()).isEqualTo(candidate("pg2"));
+        assertThat(chosen.withPhase(RecoveryPhase.SEALING).restoreCommands())
                 .isEqualTo(chosen.restoreCommands());
     }
 
     @Test
     void shouldNeverHaveTwoCandidates() {
         // Given
-        Journal chosen = fresh.choosing(candidate("pg2"), Map.of());
+        Journal chosen = fresh.withCandidate(candidate("pg2"), Map.of());
 
         // When, Then
         assertThatIllegalStateException()
-                .isThrownBy(() -> chosen.choosing(candidate("pg3"), Map.of()))
+                .isThrownBy(() -> chosen.withCandidate(candidate("pg3"), Map.of()))
                 .withMessage("epoch 5 already has a candidate");
     }
 
     @Test
     void shouldNotBeChosenWithoutACandidate() {
         // When, Then
-        assertThatIllegalStateException().isThrownBy(() -> fresh.in(RecoveryPhase.PROMOTING));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> fresh.withPhase(RecoveryPhase.PROMOTING));
     }
 
     @Test
     void shouldNotChooseACandidateOnceReadopting() {
         // Given
-        Journal readopting = fresh.in(RecoveryPhase.READOPTING);
+        Journal readopting = fresh.withPhase(RecoveryPhase.READOPTING);
 
         // When, Then
         assertThatIllegalStateException()
-                .isThrownBy(() -> readopting.choosing(candidate("pg2"), Map.of()))
+                .isThrownBy(() -> readopting.withCandidate(candidate("pg2"), Map.of()))
                 .withMessage("epoch 5: PROMOTING cannot follow READOPTING");
     }
 
@@ -83,8 +84,8 @@ class JournalTest {
     void shouldChangeOnlyTheTokenWhenAnotherDeciderTakesOver() {
         // Given
         Journal chosen =
-                fresh.choosing(candidate("pg2"), Map.of("pg3", "x"))
-                        .with(new Journal.Step("own", BEGAN, 1.5, null));
+                fresh.withCandidate(candidate("pg2"), Map.of("pg3", "x"))
+                        .withStep(new Journal.Step("own", BEGAN, 1.5, null));
 
         // When
         Journal taken = chosen.takenOverBy(77);
@@ -102,17 +103,18 @@ class JournalTest {
         Journal.Step revoke = new Journal.Step("revoke", BEGAN.plusMillis(9), 8.0, "pg2");
 
         // When
-        Journal journal = fresh.with(own).with(revoke);
+        Journal journal = fresh.withStep(own).withStep(revoke);
 
         // Then
         assertThat(journal.steps()).containsExactly(own, revoke);
-        assertThat(journal.in(RecoveryPhase.READOPTING).steps()).containsExactly(own, revoke);
+        assertThat(journal.withPhase(RecoveryPhase.READOPTING).steps())
+                .containsExactly(own, revoke);
     }
 
     static Journal.Candidate candidate(String node) {
         return new Journal.Candidate(
                 node,
-                new DurabilityRule(new Epoch(5), node, new TreeSet<>(List.of("pg4")), 1),
+                new QuorumRule(new Epoch(5), node, new TreeSet<>(List.of("pg4")), 1),
                 new Fork(1, new Lsn(1000), new Lsn(1000)));
     }
 }

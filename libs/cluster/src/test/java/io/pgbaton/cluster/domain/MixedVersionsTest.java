@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the stored texts by which services of different versions signal a state to each other. */
 class MixedVersionsTest {
 
-    /** {@link Outlook.Loss} as versions before 0.5.0 declare it. */
+    /** {@link FailureForecast.Loss} as versions before 0.5.0 declare it. */
     record OldLoss(String part, boolean harm, String then) {}
 
     @Test
@@ -21,7 +21,7 @@ class MixedVersionsTest {
         String stored = Json.write(new OldLoss("pg1", true, "nobody takes over: pg2 is down"));
 
         // When
-        Outlook.Loss read = Json.read(stored, Outlook.Loss.class);
+        FailureForecast.Loss read = Json.read(stored, FailureForecast.Loss.class);
 
         // Then
         assertThat(read.noSuccessor()).isTrue();
@@ -32,13 +32,14 @@ class MixedVersionsTest {
     @Test
     void shouldStoreAMissingSuccessorSoThatBothVersionsCanReadIt() {
         // Given
-        Outlook.Loss loss = Outlook.Loss.withoutSuccessor("pg1", true, "pg2 is down");
+        FailureForecast.Loss loss =
+                FailureForecast.Loss.withoutSuccessor("pg1", true, "pg2 is down");
 
         // When
         String stored = Json.write(loss);
 
         // Then
-        assertThat(Json.read(stored, Outlook.Loss.class)).isEqualTo(loss);
+        assertThat(Json.read(stored, FailureForecast.Loss.class)).isEqualTo(loss);
         assertThat(Json.read(stored, OldLoss.class))
                 .isEqualTo(new OldLoss("pg1", true, "no standby can be promoted: pg2 is down"));
     }
@@ -46,20 +47,20 @@ class MixedVersionsTest {
     @Test
     void shouldStoreOtherLossesAsOlderVersionsDo() {
         // Given
-        Outlook.Loss loss = new Outlook.Loss("pg2", false, "writes continue");
+        FailureForecast.Loss loss = new FailureForecast.Loss("pg2", false, "writes continue");
 
         // When
         String stored = Json.write(loss);
 
         // Then
         assertThat(stored).isEqualTo(Json.write(new OldLoss("pg2", false, "writes continue")));
-        assertThat(Json.read(stored, Outlook.Loss.class).noSuccessor()).isFalse();
+        assertThat(Json.read(stored, FailureForecast.Loss.class).noSuccessor()).isFalse();
     }
 
     @Test
     void shouldStoreARetriedUpgradeStepAsOlderVersionsDo() {
         // Given
-        MajorUpgrade begun = MajorUpgrade.begun("id", "ann", Instant.EPOCH, 17, 18, "", "b", "a");
+        MajorUpgrade begun = MajorUpgrade.request("id", "ann", Instant.EPOCH, 17, 18, "", "b", "a");
 
         // When
         MajorUpgrade retrying = begun.retrying("b is down");
@@ -67,17 +68,17 @@ class MixedVersionsTest {
         // Then
         assertThat(retrying.answer()).isEqualTo("tries again: b is down");
         assertThat(retrying.retriedFailure()).contains("retrying after an error: b is down");
-        assertThat(retrying.told()).endsWith("; retrying after an error: b is down");
-        assertThat(begun.in(begun.state(), "b is being cloned").retriedFailure()).isEmpty();
+        assertThat(retrying.describe()).endsWith("; retrying after an error: b is down");
+        assertThat(begun.withState(begun.state(), "b is being cloned").retriedFailure()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"cannot go on: the disk is full, true", "is being cloned, false"})
     void shouldRecognizeABlockedUpgradeOfANode(String doing, boolean stuck) {
         // Given
-        UpgradedNode node =
-                new UpgradedNode(
-                        "b", "id", UpgradedNode.Step.WORKING, null, doing, null, Instant.EPOCH);
+        UpgradeProgress node =
+                new UpgradeProgress(
+                        "b", "id", UpgradeProgress.Step.WORKING, null, doing, null, Instant.EPOCH);
 
         // When, then
         assertThat(node.stuck()).isEqualTo(stuck);

@@ -29,25 +29,27 @@ class OrderStatesTest {
                     "pg1", "pg2", preflight.checks(), List.of(), List.of("pg3"), 16L, null);
 
     private final SwitchoverRequest switchover =
-            SwitchoverRequest.ask("1", "ann", "pg2", null, false, NOW);
-    private final FailoverRequest failover =
-            FailoverRequest.look("1", "ann", "it burns", null, false, NOW);
-    private final RestartRequest restart = RestartRequest.ask("1", "ann", null, false, NOW);
+            SwitchoverRequest.request("1", "ann", "pg2", null, false, NOW);
+    private final ForcedFailoverRequest failover =
+            ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, false, NOW);
+    private final RestartRequest restart = RestartRequest.request("1", "ann", null, false, NOW);
 
     @Test
     void shouldWaitUntilItIsBegun() {
         // Given
-        List<Order> asked = List.of(switchover, failover, restart);
-        List<Order> begun =
+        List<OperatorRequest> asked = List.of(switchover, failover, restart);
+        List<OperatorRequest> begun =
                 List.of(
                         switchover.running(new Epoch(4), preflight),
                         failover.running(new Epoch(4), found),
-                        restart.planned(
-                                List.of(RestartRequest.Stop.waiting("pg2", false, List.of()))));
+                        restart.withPlan(
+                                List.of(
+                                        RestartRequest.RestartStep.waiting(
+                                                "pg2", false, List.of()))));
 
         // Then
-        assertThat(asked).allMatch(Order::waiting).noneMatch(Order::over);
-        assertThat(begun).noneMatch(Order::waiting).noneMatch(Order::over);
+        assertThat(asked).allMatch(OperatorRequest::waiting).noneMatch(OperatorRequest::hasEnded);
+        assertThat(begun).noneMatch(OperatorRequest::waiting).noneMatch(OperatorRequest::hasEnded);
     }
 
     @ParameterizedTest
@@ -59,52 +61,52 @@ class OrderStatesTest {
                         .contains(state);
 
         // When, Then
-        assertThat(switchover.answered(state, null, null).over()).isEqualTo(!goesOn);
+        assertThat(switchover.endedWithoutChange(state, null, null).hasEnded()).isEqualTo(!goesOn);
     }
 
     @ParameterizedTest
     @EnumSource
-    void shouldBeFinishedOnceAFailoverHasAResult(FailoverRequest.State state) {
+    void shouldBeFinishedOnceAFailoverHasAResult(ForcedFailoverRequest.State state) {
         // Given
         boolean goesOn =
-                EnumSet.of(FailoverRequest.State.ASKED, FailoverRequest.State.RUNNING)
+                EnumSet.of(ForcedFailoverRequest.State.ASKED, ForcedFailoverRequest.State.RUNNING)
                         .contains(state);
 
         // When, Then
-        assertThat(failover.answered(state, null, null).over()).isEqualTo(!goesOn);
+        assertThat(failover.endedWithoutChange(state, null, null).hasEnded()).isEqualTo(!goesOn);
     }
 
     @Test
     void shouldReportWhyAFailoverIsNoLongerExecuted() {
         // When
-        FailoverRequest withdrawn =
+        ForcedFailoverRequest withdrawn =
                 failover.running(new Epoch(4), found).withdrawn("pg1 answers again");
 
         // Then
-        assertThat(withdrawn.state()).isEqualTo(FailoverRequest.State.WITHDRAWN);
-        assertThat(withdrawn.over()).isTrue();
-        assertThat(withdrawn.orders(new Epoch(4))).isFalse();
+        assertThat(withdrawn.state()).isEqualTo(ForcedFailoverRequest.State.WITHDRAWN);
+        assertThat(withdrawn.hasEnded()).isTrue();
+        assertThat(withdrawn.runsIn(new Epoch(4))).isFalse();
         assertThat(withdrawn.answer()).isEqualTo("pg1 answers again");
     }
 
     @Test
     void shouldDescribeOnlyTheRisksThatTheOperatorAccepted() {
-        assertThat(failover.told()).isEqualTo("forced by ann: it burns");
+        assertThat(failover.describe()).isEqualTo("forced by ann: it burns");
     }
 
     @Test
     void shouldExpireIfARestartWasNotStarted() {
         assertThat(restart.expired(NOW.plus(RestartRequest.EXPIRES))).isFalse();
         assertThat(restart.expired(NOW.plus(RestartRequest.EXPIRES).plusMillis(1))).isTrue();
-        assertThat(restart.planned(List.of()).expired(NOW.plusSeconds(9999))).isFalse();
+        assertThat(restart.withPlan(List.of()).expired(NOW.plusSeconds(9999))).isFalse();
     }
 
     @Test
     void shouldListTheFailedChecks() {
-        assertThat(preflight.objections())
+        assertThat(preflight.failedChecks())
                 .extracting(SwitchoverReport.Check::name)
                 .containsExactly("rule");
-        assertThat(found.objections())
+        assertThat(found.failedChecks())
                 .extracting(SwitchoverReport.Check::name)
                 .containsExactly("rule");
     }

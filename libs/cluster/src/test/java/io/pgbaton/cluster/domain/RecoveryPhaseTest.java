@@ -58,7 +58,7 @@ class RecoveryPhaseTest {
     void shouldReachEveryLaterPhaseAndNoEarlierOne(List<RecoveryPhase> life) {
         for (int i = 0; i < life.size(); i++) {
             for (int j = 0; j < life.size(); j++) {
-                assertThat(life.get(i).leadsTo(life.get(j))).isEqualTo(i < j);
+                assertThat(life.get(i).canReach(life.get(j))).isEqualTo(i < j);
             }
         }
     }
@@ -140,8 +140,8 @@ class RecoveryPhaseTest {
 
     private static Journal moved(Journal journal, RecoveryPhase next) {
         return next == PROMOTING && journal.candidate() == null
-                ? journal.choosing(JournalTest.candidate("pg2"), Map.of())
-                : journal.in(next);
+                ? journal.withCandidate(JournalTest.candidate("pg2"), Map.of())
+                : journal.withPhase(next);
     }
 
     /**

@@ -16,14 +16,14 @@ class RejoinTest {
 
     @Test
     void shouldReportHowMuchWalWasLost() {
-        assertThat(lost.size()).isEqualTo(128);
+        assertThat(lost.discardedBytes()).isEqualTo(128);
         assertThat(lost)
                 .hasToString("2 transactions in 128 bytes, from 0/100 to 0/180 on timeline 3");
     }
 
     @Test
     void shouldNotCountWalThatTheNodeNeverHadAsLost() {
-        assertThat(new Rejoin.Lost(3, new Lsn(0x180), new Lsn(0x100), 0).size()).isZero();
+        assertThat(new Rejoin.Lost(3, new Lsn(0x180), new Lsn(0x100), 0).discardedBytes()).isZero();
     }
 
     @Test
@@ -60,7 +60,7 @@ class RejoinTest {
                         List.of("pg1", "pg2"));
 
         // When
-        EpochRecord left = record.recloned("pg1");
+        EpochRecord left = record.withoutNodeToReclone("pg1");
 
         // Then
         assertThat(left.toReclone()).containsExactly("pg2");

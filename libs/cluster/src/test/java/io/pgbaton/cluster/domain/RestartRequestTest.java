@@ -2,9 +2,9 @@ package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.RestartRequest.State;
 import io.pgbaton.cluster.domain.RestartRequest.Step;
-import io.pgbaton.cluster.domain.RestartRequest.Stop;
 import io.pgbaton.cluster.store.Json;
 import java.time.Instant;
 import java.util.List;
@@ -13,22 +13,22 @@ import org.junit.jupiter.api.Test;
 class RestartRequestTest {
 
     private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-    private static final List<Stop> STOPS =
+    private static final List<RestartStep> STOPS =
             List.of(
-                    Stop.waiting("pg2", false, List.of("max_connections")),
-                    Stop.waiting("pg1", true, List.of("max_connections")));
+                    RestartStep.waiting("pg2", false, List.of("max_connections")),
+                    RestartStep.waiting("pg1", true, List.of("max_connections")));
 
-    private final RestartRequest asked = RestartRequest.ask("1", "ann", null, false, NOW);
+    private final RestartRequest asked = RestartRequest.request("1", "ann", null, false, NOW);
 
     @Test
     void shouldRestartOneNodeAtATime() {
         // Given
-        RestartRequest running = asked.planned(STOPS);
+        RestartRequest running = asked.withPlan(STOPS);
 
         // When
-        RestartRequest first = running.stepped(Step.RESTARTING, NOW);
-        RestartRequest second = first.stepped(Step.BACK, NOW).stepped(Step.RESTARTING, NOW);
-        RestartRequest done = second.stepped(Step.BACK, NOW);
+        RestartRequest first = running.withStep(Step.RESTARTING, NOW);
+        RestartRequest second = first.withStep(Step.BACK, NOW).withStep(Step.RESTARTING, NOW);
+        RestartRequest done = second.withStep(Step.BACK, NOW);
 
         // Then
         assertThat(first.current().orElseThrow().node()).isEqualTo("pg2");
@@ -42,30 +42,31 @@ class RestartRequestTest {
     @Test
     void shouldOnlyShowItsPlanOnADryRun() {
         // When
-        RestartRequest checked = RestartRequest.ask("1", "ann", null, true, NOW).planned(STOPS);
+        RestartRequest checked =
+                RestartRequest.request("1", "ann", null, true, NOW).withPlan(STOPS);
 
         // Then
         assertThat(checked.state()).isEqualTo(State.CHECKED);
-        assertThat(checked.over()).isTrue();
+        assertThat(checked.hasEnded()).isTrue();
     }
 
     @Test
     void shouldRecordWhereItStopped() {
         // When
         RestartRequest stopped =
-                asked.planned(STOPS)
-                        .stepped(Step.RESTARTING, NOW)
+                asked.withPlan(STOPS)
+                        .withStep(Step.RESTARTING, NOW)
                         .ended(State.STOPPED, "pg2 did not come back");
 
         // Then
-        assertThat(stopped.over()).isTrue();
+        assertThat(stopped.hasEnded()).isTrue();
         assertThat(stopped.stops().getFirst().step()).isEqualTo(Step.RESTARTING);
     }
 
     @Test
     void shouldSurviveARoundTripThroughEtcd() {
         // Given
-        RestartRequest running = asked.planned(STOPS).stepped(Step.RESTARTING, NOW);
+        RestartRequest running = asked.withPlan(STOPS).withStep(Step.RESTARTING, NOW);
 
         // When
         RestartRequest read = Json.read(Json.write(running), RestartRequest.class);

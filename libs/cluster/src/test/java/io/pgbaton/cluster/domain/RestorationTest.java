@@ -41,7 +41,7 @@ class RestorationTest {
     @Test
     void shouldAcceptFurtherPermissionsWhileRunning() {
         // When
-        Restoration more = order("02:00", 3, 3, null).allowing(Set.of("pg3"), true);
+        Restoration more = order("02:00", 3, 3, null).withConfirmations(Set.of("pg3"), true);
 
         // Then
         assertThat(more.gone()).containsExactly("pg3");
@@ -63,7 +63,7 @@ class RestorationTest {
                 timeline,
                 replaced,
                 "pg1",
-                Restoration.above(Epoch.NONE),
+                Restoration.promiseAbove(Epoch.NONE),
                 Set.of(),
                 false,
                 State.RUNNING,

@@ -36,14 +36,14 @@ class StandbyNamesTest {
         // When, Then
         assertThat(new StandbyNames("ANY 1 (\"pg1\", \"a\"\"b\")").standbys())
                 .containsExactlyInAnyOrder("pg1", "a\"b");
-        assertThat(StandbyNames.NONE.standbys()).isEmpty();
+        assertThat(StandbyNames.UNSATISFIABLE.standbys()).isEmpty();
         assertThat(StandbyNames.EMPTY.standbys()).isEmpty();
     }
 
     @Test
     void shouldConfigureAStandbyWithAPlaceholderName() {
         // When
-        String value = StandbyNames.NONE.value();
+        String value = StandbyNames.UNSATISFIABLE.value();
 
         // Then
         assertThat(value).isEqualTo("ANY 1 (\"pgbaton_none\")");

@@ -19,19 +19,19 @@ class StoredFormTest {
 
     private static final Instant AT = Instant.parse("2026-01-02T03:04:05.678Z");
 
-    private final DurabilityRule rule =
-            new DurabilityRule(new Epoch(5), "pg2", new TreeSet<>(List.of("pg3", "pg4")), 1);
+    private final QuorumRule rule =
+            new QuorumRule(new Epoch(5), "pg2", new TreeSet<>(List.of("pg3", "pg4")), 1);
     private final Journal journal =
             Journal.begin(new Epoch(5), 42, Journal.Kind.SWITCHOVER, "pg1", "asked", AT)
-                    .in(RecoveryPhase.REVOKING)
-                    .choosing(
+                    .withPhase(RecoveryPhase.REVOKING)
+                    .withCandidate(
                             new Journal.Candidate(
                                     "pg2",
                                     rule,
                                     new Fork(
                                             3, Lsn.parse("16/B374D848"), Lsn.parse("16/B374D800"))),
                             Map.of("pg3", "cp '%f' \"%p\""))
-                    .with(new Journal.Step("own", AT, 1.25, null));
+                    .withStep(new Journal.Step("own", AT, 1.25, null));
 
     @Test
     void shouldReadBackAJournal() {
@@ -80,7 +80,7 @@ class StoredFormTest {
                         new Epoch(5),
                         EpochRecord.Outcome.ABANDONED,
                         rule,
-                        journal.in(RecoveryPhase.ABANDONED),
+                        journal.withPhase(RecoveryPhase.ABANDONED),
                         List.of("pg2", "pg3"));
 
         // When
@@ -93,17 +93,16 @@ class StoredFormTest {
     @Test
     void shouldStoreASeverityByItsLabelAndKeepAnUnknownOne() {
         // Given
-        String stored = Json.write(new StandingAlert("pg1", "a", Severity.CRITICAL, "b", "c", AT));
+        String stored = Json.write(new FiringAlert("pg1", "a", Severity.CRITICAL, "b", "c", AT));
 
         // When
-        StandingAlert known = Json.read(stored, StandingAlert.class);
-        StandingAlert unknown =
-                Json.read(stored.replace("critical", "notice"), StandingAlert.class);
+        FiringAlert known = Json.read(stored, FiringAlert.class);
+        FiringAlert unknown = Json.read(stored.replace("critical", "notice"), FiringAlert.class);
 
         // Then
         assertThat(stored).contains("\"severity\":\"critical\"");
-        assertThat(known.has(Severity.CRITICAL)).isTrue();
+        assertThat(known.hasSeverity(Severity.CRITICAL)).isTrue();
         assertThat(unknown.severity()).isEqualTo("notice");
-        assertThat(Severity.values()).noneMatch(unknown::has);
+        assertThat(Severity.values()).noneMatch(unknown::hasSeverity);
     }
 }

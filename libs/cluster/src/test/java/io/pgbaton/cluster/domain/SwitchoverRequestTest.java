@@ -18,7 +18,7 @@ class SwitchoverRequestTest {
             new SwitchoverReport(
                     "pg1", "pg2", List.of(new SwitchoverReport.Check("hold", true, "none")));
     private final SwitchoverRequest asked =
-            SwitchoverRequest.ask("1", "ann", "pg2", null, false, NOW);
+            SwitchoverRequest.request("1", "ann", "pg2", null, false, NOW);
     private final SwitchoverRequest running = asked.running(new Epoch(4), report);
 
     @Test
@@ -68,7 +68,7 @@ class SwitchoverRequestTest {
     void shouldBeginAtItsTimeAndNotLongAfter() {
         // Given
         SwitchoverRequest later =
-                SwitchoverRequest.ask("1", "ann", null, NOW.plusSeconds(600), false, NOW);
+                SwitchoverRequest.request("1", "ann", null, NOW.plusSeconds(600), false, NOW);
 
         // When, Then
         assertThat(later.due(NOW.plusSeconds(599))).isFalse();
@@ -88,7 +88,7 @@ class SwitchoverRequestTest {
                 .isThrownBy(() -> running.running(new Epoch(5), report))
                 .withMessageContaining("RUNNING");
         assertThatIllegalStateException()
-                .isThrownBy(() -> running.answered(State.CANCELLED, null, null));
+                .isThrownBy(() -> running.endedWithoutChange(State.CANCELLED, null, null));
         assertThatIllegalStateException().isThrownBy(() -> asked.ended(sealed(4, "pg2"), null));
     }
 
@@ -102,8 +102,8 @@ class SwitchoverRequestTest {
     }
 
     private static Topology sealed(long epoch, String primary) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of("other")), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of("other")), 1);
         return new Topology(new Epoch(epoch), primary, rule, null, 1, NOW, "sealed");
     }
 }

@@ -66,7 +66,11 @@ class TimelineHistoryTest {
     void shouldReturnTheSwitchPointOfEachTimeline() {
         // When
         List<java.util.Optional<Lsn>> left =
-                List.of(THIRD.leftAt(1), THIRD.leftAt(2), THIRD.leftAt(3), THIRD.leftAt(4));
+                List.of(
+                        THIRD.switchPoint(1),
+                        THIRD.switchPoint(2),
+                        THIRD.switchPoint(3),
+                        THIRD.switchPoint(4));
 
         // Then
         assertThat(left)
@@ -87,9 +91,10 @@ class TimelineHistoryTest {
         "3, 0/9999, true",
         "4, 0/1, false"
     })
-    void shouldIncludeAnAncestorTimelineUpToItsSwitchPoint(int timeline, String end, boolean reaches) {
+    void shouldIncludeAnAncestorTimelineUpToItsSwitchPoint(
+            int timeline, String end, boolean reaches) {
         // When
-        boolean reached = THIRD.reaches(timeline, Lsn.parse(end));
+        boolean reached = THIRD.includesPosition(timeline, Lsn.parse(end));
 
         // Then
         assertThat(reached).isEqualTo(reaches);

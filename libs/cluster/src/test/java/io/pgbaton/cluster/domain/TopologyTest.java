@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class TopologyTest {
 
-    private static final DurabilityRule BOTH = rule("pg2", "pg3");
-    private static final DurabilityRule ONE = rule("pg2");
+    private static final QuorumRule BOTH = rule("pg2", "pg3");
+    private static final QuorumRule ONE = rule("pg2");
 
     private final Topology topology =
             new Topology(Epoch.FIRST, "pg1", BOTH, null, 1, Instant.EPOCH, "adopted");
@@ -18,7 +18,7 @@ class TopologyTest {
     @Test
     void shouldCountTheCurrentRule() {
         // When
-        List<DurabilityRule> rules = topology.rules();
+        List<QuorumRule> rules = topology.rules();
 
         // Then
         assertThat(rules).containsExactly(BOTH);
@@ -47,7 +47,7 @@ class TopologyTest {
                 .isEqualTo(new Topology(Epoch.FIRST, "pg1", ONE, null, 1, Instant.EPOCH, "shrunk"));
     }
 
-    private static DurabilityRule rule(String... voters) {
-        return new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of(voters)), 1);
+    private static QuorumRule rule(String... voters) {
+        return new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of(voters)), 1);
     }
 }

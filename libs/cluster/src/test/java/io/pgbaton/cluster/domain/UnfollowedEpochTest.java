@@ -40,7 +40,7 @@ class UnfollowedEpochTest {
 
         // When
         List<Journal.Candidate> candidates =
-                EpochRecord.mayGoOn(List.of(second, third, first), SEALED);
+                EpochRecord.candidatesWithAllCommits(List.of(second, third, first), SEALED);
 
         // Then
         assertThat(candidates).extracting(Journal.Candidate::node).containsExactly("pg4", "pg3");
@@ -51,35 +51,36 @@ class UnfollowedEpochTest {
         // Given
         Journal ordered =
                 chosen(5, "pg3", 1)
-                        .with(new Journal.Step(Journal.ORDERED, Instant.EPOCH, 0, "ada"))
-                        .in(RecoveryPhase.SEALING)
+                        .withStep(new Journal.Step(Journal.FORCED_STEP, Instant.EPOCH, 0, "ada"))
+                        .withPhase(RecoveryPhase.SEALING)
                         .abandoned(Instant.EPOCH);
         EpochRecord earlier = givenUp(4, "pg2", 1, RecoveryPhase.PROMOTING);
         EpochRecord byOrder = record(5, rule(5, "pg3", 1), EpochRecord.Outcome.ABANDONED, ordered);
         EpochRecord ended = givenUp(3, "pg4", 1, RecoveryPhase.PROMOTING);
 
         // Then
-        assertThat(EpochRecord.mayGoOn(List.of(earlier, byOrder), SEALED)).isEmpty();
-        assertThat(EpochRecord.mayGoOn(List.of(ended), SEALED)).isEmpty();
+        assertThat(EpochRecord.candidatesWithAllCommits(List.of(earlier, byOrder), SEALED))
+                .isEmpty();
+        assertThat(EpochRecord.candidatesWithAllCommits(List.of(ended), SEALED)).isEmpty();
     }
 
     @Test
     void shouldReturnTheRuleWhoseVotersMustAcknowledgeTheMarker() {
         // Given
-        DurabilityRule inForce = rule(3, "pg1", 1);
+        QuorumRule inForce = rule(3, "pg1", 1);
         Journal promoting = chosen(4, "pg2", 1);
-        Journal readopting = begun(4).in(RecoveryPhase.READOPTING);
+        Journal readopting = begun(4).withPhase(RecoveryPhase.READOPTING);
 
         // Then
-        assertThat(promoting.markedBy(inForce)).isEmpty();
-        assertThat(promoting.in(RecoveryPhase.SEALING).markedBy(inForce))
+        assertThat(promoting.markerRule(inForce)).isEmpty();
+        assertThat(promoting.withPhase(RecoveryPhase.SEALING).markerRule(inForce))
                 .contains(rule(4, "pg2", 1));
-        assertThat(readopting.markedBy(inForce)).contains(inForce);
+        assertThat(readopting.markerRule(inForce)).contains(inForce);
     }
 
     private static EpochRecord givenUp(long epoch, String candidate, int n, RecoveryPhase phase) {
         Journal chosen = chosen(epoch, candidate, n);
-        Journal last = phase == RecoveryPhase.PROMOTING ? chosen : chosen.in(phase);
+        Journal last = phase == RecoveryPhase.PROMOTING ? chosen : chosen.withPhase(phase);
         return record(
                 epoch,
                 rule(epoch, candidate, n),
@@ -89,7 +90,7 @@ class UnfollowedEpochTest {
 
     private static EpochRecord record(
             long epoch,
-            @Nullable DurabilityRule rule,
+            @Nullable QuorumRule rule,
             EpochRecord.Outcome outcome,
             @Nullable Journal journal) {
         return new EpochRecord(new Epoch(epoch), outcome, rule, journal, List.of());
@@ -97,7 +98,7 @@ class UnfollowedEpochTest {
 
     private static Journal chosen(long epoch, String candidate, int n) {
         return begun(epoch)
-                .choosing(
+                .withCandidate(
                         new Journal.Candidate(
                                 candidate,
                                 rule(epoch, candidate, n),
@@ -110,7 +111,7 @@ class UnfollowedEpochTest {
                 new Epoch(epoch), 42, Journal.Kind.FAILOVER, "pg1", "dead", Instant.EPOCH);
     }
 
-    private static DurabilityRule rule(long epoch, String primary, int n) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of("pg5")), n);
+    private static QuorumRule rule(long epoch, String primary, int n) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of("pg5")), n);
     }
 }

@@ -82,6 +82,6 @@ public final class ClusterFiles {
      * @param keys additional keys of {@code sites}, each preceded by a comma
      */
     public static ClusterSpec atSite(String site, String keys) {
-        return ClusterSpecReader.stored(SiteText.at(twoSitesText(keys), site));
+        return ClusterSpecReader.readStored(SiteText.forSite(twoSitesText(keys), site));
     }
 }

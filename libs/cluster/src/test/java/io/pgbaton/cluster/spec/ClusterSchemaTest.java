@@ -288,7 +288,7 @@ class ClusterSchemaTest {
         // When
         String firstRelease =
                 FirstReleaseFormat.of(full, ClusterSpecReader.read(full, "test")).orElseThrow();
-        String atSite = SiteText.at(ClusterFiles.twoSitesText(""), "b");
+        String atSite = SiteText.forSite(ClusterFiles.twoSitesText(""), "b");
 
         // Then
         assertValid(firstRelease, "the format of version 0.1.0");
@@ -432,7 +432,7 @@ class ClusterSchemaTest {
     /** Reads a document as {@code pgbaton apply} does, with corrections. */
     private static Object read(String yaml) {
         return yaml.contains("Receiver")
-                ? PlainText.read(yaml, text -> ReceiverSpecReader.read(text, "test")).spec()
-                : PlainText.read(yaml, text -> ClusterSpecReader.read(text, "test")).spec();
+                ? NormalizedFile.read(yaml, text -> ReceiverSpecReader.read(text, "test")).spec()
+                : NormalizedFile.read(yaml, text -> ClusterSpecReader.read(text, "test")).spec();
     }
 }

@@ -65,7 +65,7 @@ class OversizedInputTest {
     private static void readAsApplyDoes(String yaml) {
         for (String document : Documents.of(yaml)) {
             if (DocumentKind.of(document) == DocumentKind.CLUSTER) {
-                PlainText.read(document, text -> ClusterSpecReader.read(text, "the test"));
+                NormalizedFile.read(document, text -> ClusterSpecReader.read(text, "the test"));
             }
         }
     }

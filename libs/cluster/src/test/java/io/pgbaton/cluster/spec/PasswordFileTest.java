@@ -74,10 +74,10 @@ class PasswordFileTest {
      */
     @Test
     void shouldAcceptAGroupReadableFileOwnedByRoot() {
-        assertThat(PasswordFile.handedOver(0, mode("r--r-----"))).isTrue();
-        assertThat(PasswordFile.handedOver(0, mode("rw-rw----"))).isFalse();
-        assertThat(PasswordFile.handedOver(0, mode("r--r--r--"))).isFalse();
-        assertThat(PasswordFile.handedOver(999, mode("r--r-----"))).isFalse();
+        assertThat(PasswordFile.isRootOwnedGroupReadable(0, mode("r--r-----"))).isTrue();
+        assertThat(PasswordFile.isRootOwnedGroupReadable(0, mode("rw-rw----"))).isFalse();
+        assertThat(PasswordFile.isRootOwnedGroupReadable(0, mode("r--r--r--"))).isFalse();
+        assertThat(PasswordFile.isRootOwnedGroupReadable(999, mode("r--r-----"))).isFalse();
     }
 
     private static Set<PosixFilePermission> mode(String text) {

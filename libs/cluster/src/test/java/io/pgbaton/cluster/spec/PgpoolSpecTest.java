@@ -92,7 +92,7 @@ class PgpoolSpecTest {
         String yaml = pools(PGBOUNCER, PGPOOL.replace("type: pgpool", "type: later"));
 
         // When
-        ClusterSpec spec = ClusterSpecReader.stored(yaml);
+        ClusterSpec spec = ClusterSpecReader.readStored(yaml);
 
         // Then
         assertThat(spec.pools()).isEmpty();

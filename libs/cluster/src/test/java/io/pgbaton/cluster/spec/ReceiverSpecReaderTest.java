@@ -83,7 +83,7 @@ class ReceiverSpecReaderTest {
     @Test
     void shouldIgnoreWhatALaterVersionHasAdded() {
         // When
-        ReceiverSpec receiver = ReceiverSpecReader.stored(FILE + "  quiet: 22:00-06:00\n");
+        ReceiverSpec receiver = ReceiverSpecReader.readStored(FILE + "  quiet: 22:00-06:00\n");
 
         // Then
         assertThat(receiver.name()).isEqualTo("on-call");

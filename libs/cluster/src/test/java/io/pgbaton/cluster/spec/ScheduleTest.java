@@ -22,8 +22,8 @@ class ScheduleTest {
         Schedule nightly = new Schedule("0 2 * * *", BERLIN);
 
         // When
-        Instant winter = nightly.after(Instant.parse("2026-01-10T12:00:00Z"));
-        Instant summer = nightly.after(Instant.parse("2026-07-10T12:00:00Z"));
+        Instant winter = nightly.nextDueAfter(Instant.parse("2026-01-10T12:00:00Z"));
+        Instant summer = nightly.nextDueAfter(Instant.parse("2026-07-10T12:00:00Z"));
 
         // Then
         assertThat(winter).isEqualTo("2026-01-11T01:00:00Z");
@@ -37,7 +37,7 @@ class ScheduleTest {
 
         // When
         var due =
-                hourly.since(
+                hourly.latestDueBetween(
                         Instant.parse("2026-01-10T03:00:00Z"),
                         Instant.parse("2026-01-10T09:20:00Z"));
 
@@ -52,9 +52,9 @@ class ScheduleTest {
         Instant two = Instant.parse("2026-01-10T02:00:00Z");
 
         // Then
-        assertThat(nightly.since(two.minusSeconds(1), two)).contains(two);
-        assertThat(nightly.since(two, two.plusSeconds(1))).isEmpty();
-        assertThat(nightly.since(two.minusSeconds(9), two.minusSeconds(1))).isEmpty();
+        assertThat(nightly.latestDueBetween(two.minusSeconds(1), two)).contains(two);
+        assertThat(nightly.latestDueBetween(two, two.plusSeconds(1))).isEmpty();
+        assertThat(nightly.latestDueBetween(two.minusSeconds(9), two.minusSeconds(1))).isEmpty();
     }
 
     /** In Berlin, 2:30 does not occur on 29 March 2026, and occurs twice on 25 October. */
@@ -67,7 +67,8 @@ class ScheduleTest {
 
         // When
         for (int minute = 0; minute <= 4 * 24 * 60; minute++) {
-            nightly.since(served.getLast(), start.plusSeconds(minute * 60L)).ifPresent(served::add);
+            nightly.latestDueBetween(served.getLast(), start.plusSeconds(minute * 60L))
+                    .ifPresent(served::add);
         }
 
         // Then

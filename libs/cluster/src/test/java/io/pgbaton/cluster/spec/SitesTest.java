@@ -22,7 +22,7 @@ class SitesTest {
 
         // Then
         assertThat(b.nodes()).extracting(ClusterSpec.Node::name).containsExactly("pg4", "pg5");
-        assertThat(b.farNodes()).isEqualTo(ClusterFiles.atSite("a", "").nodes());
+        assertThat(b.remoteNodes()).isEqualTo(ClusterFiles.atSite("a", "").nodes());
         assertThat(b.node("pg1")).isPresent();
         assertThat(b.engine()).isEqualTo(ClusterSpec.Engine.STREAMING);
     }
@@ -35,12 +35,14 @@ class SitesTest {
                             assertThat(A.owns(epoch)).isNotEqualTo(B.owns(epoch));
                             for (Sites site : List.of(A, B)) {
                                 Sites other = site.equals(A) ? B : A;
-                                assertThat(site.after(epoch))
+                                assertThat(site.nextEpochAfter(epoch))
                                         .isGreaterThan(epoch)
                                         .matches(site::owns);
-                                assertThat(site.beyond(epoch))
+                                assertThat(site.firstEpochAboveUnseen(epoch))
                                         .isGreaterThan(
-                                                other.owns(epoch) ? epoch : other.after(epoch))
+                                                other.owns(epoch)
+                                                        ? epoch
+                                                        : other.nextEpochAfter(epoch))
                                         .matches(site::owns);
                             }
                         });
@@ -49,17 +51,17 @@ class SitesTest {
     @Test
     void shouldHideTheClusterFromVersionsWithoutSites() {
         // When
-        String stored = SiteText.at(ClusterFiles.twoSitesText(""), "a");
+        String stored = SiteText.forSite(ClusterFiles.twoSitesText(""), "a");
 
         // Then
-        assertThat(FirstReleaseFormat.of(stored, ClusterSpecReader.stored(stored))).isEmpty();
+        assertThat(FirstReleaseFormat.of(stored, ClusterSpecReader.readStored(stored))).isEmpty();
         assertThat(
                         YamlTree.text(
                                 YamlTree.value(
                                         YamlTree.value(YamlTree.read(stored, false), "spec"),
                                         "engine")))
                 .isNotIn("streaming", "patroni");
-        assertThat(SiteText.at(stored, "a")).isEqualTo(stored);
+        assertThat(SiteText.forSite(stored, "a")).isEqualTo(stored);
     }
 
     @ParameterizedTest

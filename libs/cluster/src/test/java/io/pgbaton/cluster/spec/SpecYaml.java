@@ -37,7 +37,7 @@ final class SpecYaml {
                 "  durability: { synchronousStandbys: %d, shrinkAfter: %s, whenShort: %s }\n"
                         .formatted(
                                 d.synchronousStandbys(),
-                                Quantity.text(d.shrinkAfter()),
+                                Quantity.format(d.shrinkAfter()),
                                 lower(d.whenShort())));
         ClusterSpec.Failover f = spec.failover();
         yaml.append(
@@ -47,15 +47,15 @@ final class SpecYaml {
                         .formatted(
                                 lower(f.mode()),
                                 list(f.vantages()),
-                                Quantity.text(f.refusedGap()),
-                                Quantity.text(f.silence()),
-                                Quantity.text(f.restartGrace()),
-                                Quantity.text(f.blockAfter()),
+                                Quantity.format(f.refusedGap()),
+                                Quantity.format(f.silence()),
+                                Quantity.format(f.restartGrace()),
+                                Quantity.format(f.blockAfter()),
                                 f.maxLagBytes(),
                                 lower(f.region()),
                                 lower(f.onDiskFull()),
                                 lower(f.onReadOnly()),
-                                f.noLogins().isZero() ? "alert" : Quantity.text(f.noLogins())));
+                                f.noLogins().isZero() ? "alert" : Quantity.format(f.noLogins())));
         ClusterSpec.Command fence = spec.fence();
         if (fence != null) {
             yaml.append("  fence: " + command(fence) + "\n");
@@ -92,7 +92,7 @@ final class SpecYaml {
         Reads reads = spec.reads();
         yaml.append(
                 "  reads: { maxLag: %s, whenNone: %s }\n"
-                        .formatted(Quantity.text(reads.maxLag()), lower(reads.whenNone())));
+                        .formatted(Quantity.format(reads.maxLag()), lower(reads.whenNone())));
         yaml.append("  allowedDifferences: ").append(spec.allowedDifferences()).append('\n');
         return yaml.toString();
     }
@@ -121,7 +121,7 @@ final class SpecYaml {
 
     private static String command(ClusterSpec.Command command) {
         return "{ command: %s, timeout: %s }"
-                .formatted(list(command.command()), Quantity.text(command.timeout()));
+                .formatted(list(command.command()), Quantity.format(command.timeout()));
     }
 
     private static String list(List<String> values) {

@@ -3,12 +3,12 @@ package io.pgbaton.cluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -39,19 +39,19 @@ class ClusterFeedTest {
     @Test
     void shouldReadEveryPartAsItWasWritten() {
         // Given
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(1), "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
+        QuorumRule rule =
+                new QuorumRule(new Epoch(1), "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
         Topology topology = new Topology(new Epoch(1), "pg1", rule, null, 1, NOW, "adopted");
         Suspicion suspicion = new Suspicion(new Epoch(1), "pg1", NOW, List.of("a", "b"));
         Hold hold = new Hold(Hold.Kind.OPERATOR, "me", "maintenance", NOW, null);
         Refusal refusal = new Refusal(new Epoch(1), "veto", "why", Map.of("pg2", "lags"), NOW);
         Journal journal =
                 Journal.begin(new Epoch(2), 7, Journal.Kind.FAILOVER, "pg1", "dead", NOW)
-                        .choosing(
+                        .withCandidate(
                                 new Journal.Candidate(
                                         "pg2", rule, new Fork(1, Lsn.parse("0/5"), null)),
                                 Map.of())
-                        .with(new Journal.Step("revoke", NOW, 1.5, null));
+                        .withStep(new Journal.Step("revoke", NOW, 1.5, null));
         store.put(Key.topology("orders"), topology);
         store.put(Key.recovery("orders"), journal);
         store.put(Key.suspicion("orders"), suspicion);
@@ -159,8 +159,7 @@ class ClusterFeedTest {
     }
 
     private static Topology topology(int epoch) {
-        DurabilityRule rule =
-                new DurabilityRule(new Epoch(epoch), "pg1", new TreeSet<>(List.of("pg2")), 1);
+        QuorumRule rule = new QuorumRule(new Epoch(epoch), "pg1", new TreeSet<>(List.of("pg2")), 1);
         return new Topology(new Epoch(epoch), "pg1", rule, null, 1, NOW, "adopted");
     }
 

@@ -51,7 +51,7 @@ class DeclaredFileTest {
         store.put(Key.spec("orders"), new StoredSpec(PLAIN, "bob", NOON));
 
         // Then
-        assertThat(DeclaredFile.of(store, "orders").inForce().map(StoredSpec::author))
+        assertThat(DeclaredFile.of(store, "orders").current().map(StoredSpec::author))
                 .contains("bob");
     }
 
@@ -91,6 +91,6 @@ class DeclaredFileTest {
         store.commit(
                 null,
                 DeclaredFile.of(store, "orders")
-                        .replacedBy(new StoredSpec(yaml, "ann", NOON), read));
+                        .changesToReplaceWith(new StoredSpec(yaml, "ann", NOON), read));
     }
 }

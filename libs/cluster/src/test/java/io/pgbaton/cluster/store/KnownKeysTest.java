@@ -60,7 +60,7 @@ class KnownKeysTest {
     void shouldDetectAnEtcdRestoredFromAnOldCopyAndWrittenToSince() {
         // Given
         KnownKeys keys = new KnownKeys();
-        keys.take(list(7, entry("a", 3), entry("b", 7)));
+        keys.apply(list(7, entry("a", 3), entry("b", 7)));
 
         // When
         Snapshot changed = list(9, entry("a", 3), entry("b", 4));
@@ -69,8 +69,10 @@ class KnownKeysTest {
 
         // Then
         assertThat(List.of(changed, created, another))
-                .allMatch(list -> keys.contradicts(list, keys.newest()));
-        assertThat(keys.contradicts(list(9, entry("a", 3), entry("c", 8)), keys.newest()))
+                .allMatch(list -> keys.showsDataLoss(list, keys.highestRevision()));
+        assertThat(
+                        keys.showsDataLoss(
+                                list(9, entry("a", 3), entry("c", 8)), keys.highestRevision()))
                 .isFalse();
     }
 
@@ -79,14 +81,14 @@ class KnownKeysTest {
     void shouldFindAnOldCopyWhoseRevisionsWereRaised() {
         // Given
         KnownKeys keys = new KnownKeys();
-        keys.take(list(5, entry("a", 3), entry("b", 4)));
-        keys.take(new KeyChange("a", "lost", 3, 7));
-        keys.take(new KeyChange("b", null, 0, 8));
+        keys.apply(list(5, entry("a", 3), entry("b", 4)));
+        keys.apply(new KeyChange("a", "lost", 3, 7));
+        keys.apply(new KeyChange("b", null, 0, 8));
         Snapshot back = list(1_000_005, entry("a", 3), entry("b", 4));
 
         // When
-        boolean lost = keys.contradicts(back, keys.newest());
-        keys.begin(back);
+        boolean lost = keys.showsDataLoss(back, keys.highestRevision());
+        keys.resetTo(back);
 
         // Then
         assertThat(lost).isTrue();
@@ -197,7 +199,7 @@ class KnownKeysTest {
 
         private void deliver() {
             KeyChange change = onTheWay.poll();
-            if (change != null && keys.take(change)) {
+            if (change != null && keys.apply(change)) {
                 hear(change);
             }
         }
@@ -208,7 +210,7 @@ class KnownKeysTest {
          */
         private void ask() {
             if (asked < 0) {
-                asked = keys.newest();
+                asked = keys.highestRevision();
             } else if (answer == null) {
                 answer = new Snapshot(store.revision, List.copyOf(store.entries.values()));
             }
@@ -219,13 +221,13 @@ class KnownKeysTest {
             if (list == null) {
                 return;
             }
-            if (keys.contradicts(list, asked)) {
+            if (keys.showsDataLoss(list, asked)) {
                 losses++;
                 onTheWay.clear();
                 watched = list.revision() + 1;
-                keys.begin(list).forEach(this::hear);
+                keys.resetTo(list).forEach(this::hear);
             } else {
-                keys.take(list).forEach(this::hear);
+                keys.apply(list).forEach(this::hear);
             }
             asked = -1;
             answer = null;

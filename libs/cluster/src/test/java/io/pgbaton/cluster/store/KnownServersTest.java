@@ -2,10 +2,10 @@ package io.pgbaton.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.PrimaryCheck;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
@@ -75,8 +75,7 @@ class KnownServersTest {
     }
 
     private static Topology topology(String primary) {
-        DurabilityRule rule =
-                new DurabilityRule(Epoch.FIRST, primary, new TreeSet<>(List.of("pg2")), 1);
+        QuorumRule rule = new QuorumRule(Epoch.FIRST, primary, new TreeSet<>(List.of("pg2")), 1);
         return new Topology(Epoch.FIRST, primary, rule, null, 1, Instant.EPOCH, "");
     }
 }

@@ -35,7 +35,7 @@ class LeaderElectionTest {
         // Then
         await().untilAsserted(() -> assertThat(first.elected).hasSize(1));
         assertThat(first.elected.getFirst())
-                .isEqualTo(new Fence(KEY, store.get(KEY).orElseThrow().createRevision()));
+                .isEqualTo(new LeaderGuard(KEY, store.get(KEY).orElseThrow().createRevision()));
     }
 
     @Test
@@ -143,11 +143,11 @@ class LeaderElectionTest {
 
     private static final class RecordingListener implements LeaderElection.Listener {
 
-        private final List<Fence> elected = new CopyOnWriteArrayList<>();
-        private final List<Optional<Fence>> lost = new CopyOnWriteArrayList<>();
+        private final List<LeaderGuard> elected = new CopyOnWriteArrayList<>();
+        private final List<Optional<LeaderGuard>> lost = new CopyOnWriteArrayList<>();
 
         @Override
-        public void onElected(Fence fence, Lease lease) {
+        public void onElected(LeaderGuard fence, Lease lease) {
             assertThat(lease.remaining()).isPositive();
             elected.add(fence);
         }

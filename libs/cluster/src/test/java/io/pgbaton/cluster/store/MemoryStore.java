@@ -146,7 +146,7 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public synchronized OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes) {
+    public synchronized OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         answer();
         return switch (faults.isEmpty() ? Fault.NONE : faults.remove()) {
             case NONE -> apply(fence, changes);
@@ -212,7 +212,7 @@ public final class MemoryStore implements Store {
         }
     }
 
-    private OptionalLong apply(@Nullable Fence fence, List<Change<?>> changes) {
+    private OptionalLong apply(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         boolean fenced = fence == null || createRevision(fence.key().path()) == fence.token();
         if (!fenced || !changes.stream().allMatch(this::holds)) {
             return OptionalLong.empty();

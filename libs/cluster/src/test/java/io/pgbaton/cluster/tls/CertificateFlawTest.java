@@ -22,7 +22,7 @@ class CertificateFlawTest {
         SSLHandshakeException failure = new SSLHandshakeException("no");
         failure.initCause(new CertificateException("PKIX", cause));
 
-        assertThat(CertificateFlaw.words(failure)).startsWith(words);
+        assertThat(CertificateFlaw.describe(failure)).startsWith(words);
         assertThat(CertificateFlaw.of(failure).map(CertificateFlaw::kind)).contains(kind);
     }
 
@@ -52,6 +52,6 @@ class CertificateFlawTest {
 
     @Test
     void shouldReportNoCertificateProblemIfNoServerResponds() {
-        assertThat(CertificateFlaw.words(new ConnectException("refused"))).isNull();
+        assertThat(CertificateFlaw.describe(new ConnectException("refused"))).isNull();
     }
 }

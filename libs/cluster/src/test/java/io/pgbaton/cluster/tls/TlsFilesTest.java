@@ -25,7 +25,7 @@ class TlsFilesTest {
         Path missing = folder.resolve("ca.crt");
 
         assertThatExceptionOfType(UnusablePem.class)
-                .isThrownBy(() -> new TlsFiles(missing, null, null).trust())
+                .isThrownBy(() -> new TlsFiles(missing, null, null).trustManager())
                 .withMessage(missing + " does not exist");
     }
 
@@ -34,7 +34,7 @@ class TlsFilesTest {
         Path other = Files.writeString(folder.resolve("ca.crt"), "password\n");
 
         assertThatExceptionOfType(UnusablePem.class)
-                .isThrownBy(() -> new TlsFiles(other, null, null).trust())
+                .isThrownBy(() -> new TlsFiles(other, null, null).trustManager())
                 .withMessageContaining(other + " contains no certificate");
     }
 

@@ -121,10 +121,10 @@ public final class EventFollower implements AutoCloseable {
         Fetches fetches = new Fetches(consumer);
         while (!closed) {
             for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
-                positions.passed(record);
+                positions.advancePast(record);
                 read(record);
             }
-            if (fetches.answeredSinceLastAsked()) {
+            if (fetches.respondedSinceLastCall()) {
                 contactAt = System.nanoTime();
             }
             positions.update(consumer);

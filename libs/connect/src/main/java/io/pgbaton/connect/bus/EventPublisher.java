@@ -93,8 +93,8 @@ public final class EventPublisher implements AutoCloseable {
      * The event is sent together with the next normal event, or after half a second, unless a newer
      * event with the same subject replaces it first.
      */
-    public void publishAtLeisure(Event event) {
-        outbox.addAtLeisure(Envelope.of(source, Instant.now(), event), LEISURE);
+    public void publishBatched(Event event) {
+        outbox.addDeferred(Envelope.of(source, Instant.now(), event), LEISURE);
     }
 
     /** Returns the number of queued events. */
@@ -197,9 +197,9 @@ public final class EventPublisher implements AutoCloseable {
                 return;
             }
             try {
-                producer.send(record(entry.envelope()), (m, e) -> answered(entry, e));
+                producer.send(record(entry.envelope()), (m, e) -> onSendResult(entry, e));
             } catch (RuntimeException e) {
-                answered(entry, e);
+                onSendResult(entry, e);
             }
         }
     }
@@ -219,7 +219,7 @@ public final class EventPublisher implements AutoCloseable {
     }
 
     /** Handles the result of sending one event. Runs on the producer's thread. */
-    private void answered(Outbox.Entry entry, @Nullable Exception e) {
+    private void onSendResult(Outbox.Entry entry, @Nullable Exception e) {
         inFlight.release();
         if (e == null) {
             published.increment();
@@ -237,7 +237,7 @@ public final class EventPublisher implements AutoCloseable {
                         "not authorized to write to a Kafka topic, so its events are dropped; grant the ACLs listed in docs/kafka.md topic=%s",
                         entry.topic().kafkaName());
             }
-        } else if (hopeless(e)) {
+        } else if (isUnsendable(e)) {
             outbox.drop();
             LOG.errorf(
                     "dropping an event that cannot be sent to Kafka type=%s reason=%s",
@@ -253,7 +253,7 @@ public final class EventPublisher implements AutoCloseable {
      * Returns whether the failure is caused by the event itself rather than by the connection, so
      * that a retry cannot succeed.
      */
-    private static boolean hopeless(Exception e) {
+    private static boolean isUnsendable(Exception e) {
         return e instanceof RecordTooLargeException
                 || e instanceof InvalidTopicException
                 || e instanceof UncheckedIOException;

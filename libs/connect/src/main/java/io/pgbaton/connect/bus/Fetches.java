@@ -26,7 +26,7 @@ public final class Fetches {
      * Returns whether a broker has responded to a fetch since the previous call, or since
      * construction for the first call.
      */
-    public boolean answeredSinceLastAsked() {
+    public boolean respondedSinceLastCall() {
         double before = seen;
         seen = total();
         return seen > before;

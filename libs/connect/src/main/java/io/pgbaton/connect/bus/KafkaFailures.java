@@ -14,7 +14,7 @@ public final class KafkaFailures {
      * handshake failed or that it could not be constructed.
      */
     public static String of(Exception failure) {
-        String flaw = CertificateFlaw.words(failure);
+        String flaw = CertificateFlaw.describe(failure);
         if (flaw != null) {
             return "the broker " + flaw;
         }

@@ -96,10 +96,10 @@ public final class KafkaSettings {
     }
 
     /** Prepares the bootstrap servers' host names for use during a DNS outage. */
-    public static void keepHosts(Brokers brokers) {
+    public static void cacheHostNames(Brokers brokers) {
         for (String server : brokers.bootstrap().split(",", -1)) {
             try {
-                HostResolver.shared().keep(ServerAddress.parse(server).host());
+                HostResolver.shared().cacheForOutage(ServerAddress.parse(server).host());
             } catch (IllegalArgumentException e) {
                 // Kafka's client reports the invalid address.
             }
@@ -107,7 +107,7 @@ public final class KafkaSettings {
     }
 
     private static Map<String, Object> common(Brokers brokers) {
-        keepHosts(brokers);
+        cacheHostNames(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         // These clients use no consumer group and no transactions, even if the user's settings
         // configure them.

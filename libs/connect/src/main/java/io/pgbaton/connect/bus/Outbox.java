@@ -60,7 +60,7 @@ final class Outbox {
     /** Queues an event to be sent immediately, together with any waiting low-priority events. */
     synchronized void add(Envelope envelope) {
         put(new Entry(++sequence, envelope));
-        hurry();
+        flushDeferred();
     }
 
     /**
@@ -69,11 +69,11 @@ final class Outbox {
      */
     synchronized void close() {
         closed = true;
-        hurry();
+        flushDeferred();
     }
 
     /** Makes all queued low-priority events due immediately. */
-    synchronized void hurry() {
+    synchronized void flushDeferred() {
         dueUpTo = sequence;
         dueAt = Long.MAX_VALUE;
         notifyAll();
@@ -84,7 +84,7 @@ final class Outbox {
      * sent, or for {@code atMost}, so that the broker receives a few large requests. A newer event
      * with the same subject replaces it.
      */
-    synchronized void addAtLeisure(Envelope envelope, Duration atMost) {
+    synchronized void addDeferred(Envelope envelope, Duration atMost) {
         Event event = envelope.data();
         Long older =
                 leisurely.put(

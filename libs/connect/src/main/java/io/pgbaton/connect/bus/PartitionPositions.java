@@ -49,7 +49,7 @@ final class PartitionPositions {
     }
 
     /** Advances the partition's offset past a record that has been read. */
-    void passed(ConsumerRecord<?, ?> record) {
+    void advancePast(ConsumerRecord<?, ?> record) {
         next.put(new TopicPartition(record.topic(), record.partition()), record.offset() + 1);
     }
 

@@ -28,14 +28,14 @@ final class TopicRetention {
 
     static Map<String, String> settings(Topic topic) {
         return switch (topic) {
-            case OBSERVATIONS -> kept(Duration.ofMinutes(10), Duration.ofMinutes(2));
+            case OBSERVATIONS -> timeBasedRetention(Duration.ofMinutes(10), Duration.ofMinutes(2));
             case TOPOLOGY ->
                     Map.of(
                             TopicConfig.CLEANUP_POLICY_CONFIG,
                             TopicConfig.CLEANUP_POLICY_COMPACT,
                             TopicConfig.SEGMENT_MS_CONFIG,
                             millis(Duration.ofHours(1)));
-            case RECOVERY, POOLS, ALERTS, BACKUPS -> kept(EVENTS, Duration.ofDays(1));
+            case RECOVERY, POOLS, ALERTS, BACKUPS -> timeBasedRetention(EVENTS, Duration.ofDays(1));
         };
     }
 
@@ -66,7 +66,7 @@ final class TopicRetention {
      * Returns the settings for time-based retention. Kafka deletes only whole segments, and never
      * the newest one, so segments must be closed in time.
      */
-    private static Map<String, String> kept(Duration retention, Duration segment) {
+    private static Map<String, String> timeBasedRetention(Duration retention, Duration segment) {
         return Map.of(
                 TopicConfig.CLEANUP_POLICY_CONFIG,
                 TopicConfig.CLEANUP_POLICY_DELETE,

@@ -94,7 +94,7 @@ public final class Topics {
                     create(admin, topic);
                 }
             } catch (ApiException e) {
-                refused.put(topic, refusal(e));
+                refused.put(topic, rejectionReason(e));
             }
         }
         var configs =
@@ -118,7 +118,7 @@ public final class Topics {
      * Returns the reason why Kafka rejected a topic. Rethrows the exception if the connection or
      * the login failed, which is not specific to one topic.
      */
-    private static String refusal(ApiException e) {
+    private static String rejectionReason(ApiException e) {
         if (e instanceof RetriableException || e instanceof AuthenticationException) {
             throw e;
         }

@@ -81,7 +81,7 @@ final class CachedName {
     }
 
     /** Returns the addresses that are known now; empty if there are none. */
-    synchronized List<InetAddress> known() {
+    synchronized List<InetAddress> cachedAddresses() {
         refreshInUse();
         return usable();
     }

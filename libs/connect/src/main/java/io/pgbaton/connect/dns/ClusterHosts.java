@@ -15,11 +15,11 @@ public final class ClusterHosts {
      * Returns a listener that caches the host names of each cluster view for DNS outages, and then
      * passes the view to {@code listener}.
      */
-    public static Consumer<ClusterView> keptBefore(Consumer<ClusterView> listener) {
+    public static Consumer<ClusterView> cachingListener(Consumer<ClusterView> listener) {
         return view -> {
             ClusterSpec spec = view.spec();
             if (spec != null) {
-                keep(spec, view.servers());
+                cacheHostNames(spec, view.servers());
             }
             listener.accept(view);
         };
@@ -29,16 +29,16 @@ public final class ClusterHosts {
      * Caches the host names of all nodes and pools for DNS outages. A node's fallback is the
      * address at which its server was identified.
      */
-    public static void keep(ClusterSpec spec, @Nullable KnownServers servers) {
+    public static void cacheHostNames(ClusterSpec spec, @Nullable KnownServers servers) {
         HostResolver resolver = HostResolver.shared();
         for (ClusterSpec.Node node : spec.allNodes()) {
             ServerInstance server = servers == null ? null : servers.server(node.name());
             if (server == null) {
-                resolver.keep(node.host());
+                resolver.cacheForOutage(node.host());
             } else {
-                resolver.keep(node.host(), server.peer());
+                resolver.cacheForOutage(node.host(), server.peer());
             }
         }
-        spec.pools().forEach(pool -> resolver.keep(pool.host()));
+        spec.pools().forEach(pool -> resolver.cacheForOutage(pool.host()));
     }
 }

@@ -57,7 +57,7 @@ public final class HostResolver {
 
     /** Returns the addresses of a host name or numeric address; never blocks. */
     public CompletableFuture<List<InetAddress>> resolve(String host) {
-        if (!ServerAddress.literal(host)) {
+        if (!ServerAddress.isIpLiteral(host)) {
             return name(host).addresses();
         }
         try {
@@ -68,7 +68,7 @@ public final class HostResolver {
     }
 
     /** Returns a host's addresses; empty if it has none, or if none is known within the time. */
-    public List<InetAddress> within(String host, Duration time) {
+    public List<InetAddress> resolveWithin(String host, Duration time) {
         return resolve(host)
                 .completeOnTimeout(List.of(), time.toNanos(), TimeUnit.NANOSECONDS)
                 .exceptionally(_ -> List.of())
@@ -78,8 +78,8 @@ public final class HostResolver {
     /**
      * Returns the numeric addresses that are known for a host name now; empty if there are none.
      */
-    public List<String> known(String name) {
-        return name(name).known().stream().map(InetAddress::getHostAddress).toList();
+    public List<String> cachedAddresses(String name) {
+        return name(name).cachedAddresses().stream().map(InetAddress::getHostAddress).toList();
     }
 
     /** Returns whether DNS currently answers for a host name. */
@@ -91,8 +91,8 @@ public final class HostResolver {
      * Prepares a host for use during a DNS outage: resolves it now, and saves its addresses for the
      * next process. Does nothing for a numeric address.
      */
-    public void keep(String host) {
-        if (ServerAddress.literal(host) || host.equals("localhost") || !kept.add(host)) {
+    public void cacheForOutage(String host) {
+        if (ServerAddress.isIpLiteral(host) || host.equals("localhost") || !kept.add(host)) {
             return;
         }
         CachedName name = name(host);
@@ -102,11 +102,11 @@ public final class HostResolver {
     }
 
     /**
-     * Like {@link #keep(String)}, with an address to use if this host has never resolved the name.
-     * The caller must identify the server that answers there.
+     * Like {@link #cacheForOutage(String)}, with an address to use if this host has never resolved
+     * the name. The caller must identify the server that answers there.
      */
-    public void keep(String host, String fallback) {
-        keep(host);
+    public void cacheForOutage(String host, String fallback) {
+        cacheForOutage(host);
         if (kept.contains(host) && !fallback.equals(fallbacks.put(host, fallback))) {
             List<InetAddress> own = saved.read(host);
             name(host)

@@ -18,8 +18,8 @@ final class AccessRefusal {
      * Returns a description of the TLS, login or permission problem, or null if the status has
      * another cause.
      */
-    static @Nullable String words(Status status) {
-        String flaw = CertificateFlaw.words(status.getCause());
+    static @Nullable String describe(Status status) {
+        String flaw = CertificateFlaw.describe(status.getCause());
         if (flaw != null) {
             return flaw;
         }
@@ -36,7 +36,7 @@ final class AccessRefusal {
         }
         return List.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED)
                                 .contains(status.getCode())
-                        && !CallFailed.tokenForgotten(said)
+                        && !CallFailed.isTokenInvalid(said)
                 ? "answers: " + own
                 : null;
     }

@@ -1,7 +1,7 @@
 package io.pgbaton.connect.etcd;
 
 import io.grpc.Status;
-import io.pgbaton.cluster.store.StoreRefuses;
+import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +32,14 @@ final class CallFailed extends RuntimeException {
 
     /**
      * Returns the exception to throw to callers when no more attempts will be made: {@link
-     * StoreRefuses} if the last failure was an access problem, and otherwise {@link
+     * StoreAccessDenied} if the last failure was an access problem, and otherwise {@link
      * StoreUnavailable}.
      */
-    static StoreUnavailable unavailable(String what, @Nullable CallFailed last) {
-        String refusal = last == null ? null : last.refusal();
-        return refusal == null ? new StoreUnavailable(what, last) : new StoreRefuses(refusal, last);
+    static StoreUnavailable toStoreException(String what, @Nullable CallFailed last) {
+        String refusal = last == null ? null : last.accessDenial();
+        return refusal == null
+                ? new StoreUnavailable(what, last)
+                : new StoreAccessDenied(refusal, last);
     }
 
     /** Returns the status code and etcd's error message, without the details that gRPC adds. */
@@ -49,8 +51,8 @@ final class CallFailed extends RuntimeException {
      * Returns a description of the certificate, login or permission problem, or null if the failure
      * has another cause and may be temporary.
      */
-    @Nullable String refusal() {
-        String words = AccessRefusal.words(status);
+    @Nullable String accessDenial() {
+        String words = AccessRefusal.describe(status);
         return words == null ? null : member + " " + words;
     }
 
@@ -64,14 +66,14 @@ final class CallFailed extends RuntimeException {
                 || said("no leader")
                 || said(BUSY)
                 || said("server stopped")
-                || tokenForgotten()
-                || definite();
+                || isTokenInvalid()
+                || isPermanent();
     }
 
     /**
      * Returns whether a retry cannot succeed, because etcd understood the request and rejected it.
      */
-    boolean definite() {
+    boolean isPermanent() {
         return switch (status.getCode()) {
             case INVALID_ARGUMENT,
                     NOT_FOUND,
@@ -81,13 +83,13 @@ final class CallFailed extends RuntimeException {
                     RESOURCE_EXHAUSTED,
                     UNIMPLEMENTED,
                     OUT_OF_RANGE ->
-                    answered() && !said(BUSY) && !tokenForgotten();
+                    cameFromEtcd() && !said(BUSY) && !isTokenInvalid();
             default -> false;
         };
     }
 
     /** Returns whether the error came from etcd itself, rather than from a failed connection. */
-    boolean answered() {
+    boolean cameFromEtcd() {
         String description = status.getDescription();
         return description != null && description.startsWith("etcdserver:");
     }
@@ -96,15 +98,15 @@ final class CallFailed extends RuntimeException {
      * Returns whether the authentication token is no longer valid, so that logging in again will
      * help.
      */
-    boolean tokenForgotten() {
-        return tokenForgotten(status.getDescription());
+    boolean isTokenInvalid() {
+        return isTokenInvalid(status.getDescription());
     }
 
     /**
      * Returns whether an etcd error message means that the client must log in again. A watch
      * receives such a message in its response stream.
      */
-    static boolean tokenForgotten(@Nullable String said) {
+    static boolean isTokenInvalid(@Nullable String said) {
         return said != null
                 && (said.endsWith(SERVER + "invalid auth token")
                         || said.endsWith(SERVER + "revision of auth store is old"));

@@ -45,8 +45,9 @@ final class Channels {
             return builder.usePlaintext().build();
         }
         try {
-            SslContextBuilder context = GrpcSslContexts.forClient().trustManager(tls.trust());
-            X509ExtendedKeyManager identity = tls.identity();
+            SslContextBuilder context =
+                    GrpcSslContexts.forClient().trustManager(tls.trustManager());
+            X509ExtendedKeyManager identity = tls.keyManager();
             if (identity != null) {
                 context.keyManager(identity);
             }
@@ -61,7 +62,7 @@ final class Channels {
      * name resolver.
      */
     private static NettyChannelBuilder builder(Endpoint endpoint) {
-        if (!endpoint.literal()) {
+        if (!endpoint.hasNumericHost()) {
             return NettyChannelBuilder.forTarget(HostNames.target(endpoint));
         }
         try {

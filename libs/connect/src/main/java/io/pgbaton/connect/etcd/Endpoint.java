@@ -18,7 +18,7 @@ record Endpoint(String host, int port, boolean tls) {
      */
     static Endpoint parse(String text) {
         try {
-            ServerAddress read = ServerAddress.http(text);
+            ServerAddress read = ServerAddress.parseHttp(text);
             return new Endpoint(
                     read.host(),
                     read.port() < 0 ? DEFAULT_PORT : read.port(),
@@ -29,8 +29,8 @@ record Endpoint(String host, int port, boolean tls) {
     }
 
     /** Returns whether the host is a numeric address, which needs no DNS lookup. */
-    boolean literal() {
-        return ServerAddress.literal(host);
+    boolean hasNumericHost() {
+        return ServerAddress.isIpLiteral(host);
     }
 
     @Override

@@ -56,7 +56,7 @@ final class EtcdHealth implements AutoCloseable {
      * Records that etcd has just completed a linearizable read or a transaction, which proves that
      * it has a quorum.
      */
-    void answered() {
+    void recordQuorum() {
         answeredAt = System.nanoTime();
     }
 
@@ -66,7 +66,7 @@ final class EtcdHealth implements AutoCloseable {
         for (EtcdMember member : members.all()) {
             (member.reachable() ? reachable : unreachable).add(member.toString());
         }
-        long valid = quorumFor + members.slack().toNanos();
+        long valid = quorumFor + members.latencyAllowance().toNanos();
         return new StoreHealth(System.nanoTime() - answeredAt <= valid, reachable, unreachable);
     }
 
@@ -82,7 +82,8 @@ final class EtcdHealth implements AutoCloseable {
             for (EtcdMember member : members.all()) {
                 member.reconnectIfFailing(Duration.ofSeconds(2));
                 if (look % ALL == 0 || member == first || member.failure() != null) {
-                    ask(member).whenComplete((done, failure) -> ended(member, failure));
+                    ask(member)
+                            .whenComplete((done, failure) -> probeOthersOnFailure(member, failure));
                 }
             }
             try {
@@ -98,14 +99,14 @@ final class EtcdHealth implements AutoCloseable {
     }
 
     private CompletableFuture<Void> ask(EtcdMember member) {
-        return member.probe(KVGrpc.getRangeMethod(), PROBE).thenAccept(answer -> answered());
+        return member.probe(KVGrpc.getRangeMethod(), PROBE).thenAccept(answer -> recordQuorum());
     }
 
     /**
      * Probes the other healthy members after a probe has failed, because one member's failure does
      * not show whether the quorum is lost.
      */
-    private void ended(EtcdMember asked, @Nullable Throwable failure) {
+    private void probeOthersOnFailure(EtcdMember asked, @Nullable Throwable failure) {
         if (failure != null) {
             members.all().stream()
                     .filter(member -> member != asked && member.failure() == null)
@@ -114,8 +115,11 @@ final class EtcdHealth implements AutoCloseable {
     }
 
     /** Returns the members' current certificate, login and permission errors. */
-    private List<String> refusals() {
-        return members.all().stream().map(EtcdMember::refusal).filter(Objects::nonNull).toList();
+    private List<String> accessDenials() {
+        return members.all().stream()
+                .map(EtcdMember::accessDenial)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private void tell(StoreHealth health) {
@@ -127,7 +131,7 @@ final class EtcdHealth implements AutoCloseable {
                 LOG.errorf(
                         "etcd is unreachable or has no quorum; failovers and other decisions are suspended"
                                 + " reachable=%s unreachable=%s refusals=%s",
-                        health.reachable(), health.unreachable(), refusals());
+                        health.reachable(), health.unreachable(), accessDenials());
             }
         }
     }

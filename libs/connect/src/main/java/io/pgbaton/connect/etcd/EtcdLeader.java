@@ -40,7 +40,7 @@ final class EtcdLeader {
      * the leader.
      */
     Optional<String> host() {
-        return leading(standings()).map(leader -> leader.channel.endpoint().host());
+        return findLeader(standings()).map(leader -> leader.channel.endpoint().host());
     }
 
     boolean moveAwayFrom(String host) {
@@ -53,8 +53,8 @@ final class EtcdLeader {
     }
 
     private boolean move(String host) {
-        List<Standing> standings = standings();
-        Optional<Standing> leader = leading(standings);
+        List<MemberStatus> standings = standings();
+        Optional<MemberStatus> leader = findLeader(standings);
         if (leader.isEmpty()) {
             LOG.warnf(
                     "cannot move the etcd leader host=%s reason=%s",
@@ -66,7 +66,7 @@ final class EtcdLeader {
             members.prefer(leader.get().channel);
             return true;
         }
-        Optional<Standing> target =
+        Optional<MemberStatus> target =
                 standings.stream()
                         .filter(standing -> standing.mayLead(listed))
                         .filter(standing -> !standing.isOn(host, listed))
@@ -79,7 +79,7 @@ final class EtcdLeader {
         }
         MoveLeaderRequest request =
                 MoveLeaderRequest.newBuilder().setTargetID(target.get().id()).build();
-        members.only(
+        members.callMember(
                 leader.get().channel,
                 "move leader",
                 MaintenanceGrpc.getMoveLeaderMethod(),
@@ -89,17 +89,17 @@ final class EtcdLeader {
         return true;
     }
 
-    private List<Standing> standings() {
-        List<Standing> standings = new ArrayList<>();
+    private List<MemberStatus> standings() {
+        List<MemberStatus> standings = new ArrayList<>();
         for (EtcdMember member : members.all()) {
             try {
                 StatusResponse status =
-                        members.only(
+                        members.callMember(
                                 member,
                                 "status",
                                 MaintenanceGrpc.getStatusMethod(),
                                 StatusRequest.getDefaultInstance());
-                standings.add(new Standing(member, status));
+                standings.add(new MemberStatus(member, status));
             } catch (StoreUnavailable e) {
                 LOG.debugf(
                         "cannot read the status of an etcd member member=%s reason=%s",
@@ -110,7 +110,7 @@ final class EtcdLeader {
     }
 
     /** Returns the member that reports itself as the leader in the highest Raft term. */
-    private static Optional<Standing> leading(List<Standing> standings) {
+    private static Optional<MemberStatus> findLeader(List<MemberStatus> standings) {
         return standings.stream()
                 .filter(standing -> standing.status.getLeader() == standing.id())
                 .max(Comparator.comparingLong(standing -> standing.status.getRaftTerm()));
@@ -118,7 +118,7 @@ final class EtcdLeader {
 
     private Map<Long, Member> list() {
         MemberListResponse answer =
-                members.ask(
+                members.callHedged(
                         "member list",
                         BUDGET,
                         m ->
@@ -130,7 +130,7 @@ final class EtcdLeader {
     }
 
     /** An etcd member that responded, with the status that it reported. */
-    private record Standing(EtcdMember channel, StatusResponse status) {
+    private record MemberStatus(EtcdMember channel, StatusResponse status) {
 
         long id() {
             return status.getHeader().getMemberId();

@@ -75,7 +75,7 @@ final class EtcdLease implements Lease {
         long sentAt = System.nanoTime();
         try {
             LeaseGrantResponse answer =
-                    members.ask(
+                    members.callHedged(
                             "grant lease",
                             budget,
                             member -> member.call(LeaseGrpc.getLeaseGrantMethod(), request));
@@ -84,7 +84,7 @@ final class EtcdLease implements Lease {
             }
         } catch (CallFailed e) {
             if (!e.leaseExists()) {
-                throw CallFailed.unavailable("grant lease: rejected by etcd", e);
+                throw CallFailed.toStoreException("grant lease: rejected by etcd", e);
             }
         }
         EtcdLease lease = new EtcdLease(members, id, ttl, sentAt);
@@ -127,7 +127,7 @@ final class EtcdLease implements Lease {
         renewer.interrupt();
         try {
             LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
-            members.ask(
+            members.callHedged(
                     "revoke lease",
                     REVOKE_BUDGET,
                     member -> member.call(LeaseGrpc.getLeaseRevokeMethod(), request));
@@ -150,7 +150,7 @@ final class EtcdLease implements Lease {
                 next = started + interval;
                 Duration budget = remaining();
                 if (budget.isPositive()) {
-                    Renewal renewal = members.ask("renew lease", budget, this::attempt);
+                    Renewal renewal = members.callHedged("renew lease", budget, this::attempt);
                     renewed(renewal);
                 }
             } catch (StoreUnavailable e) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Logs in to one etcd member when a call first requires it, and attaches the resulting token to
  * each call. etcd invalidates a token after 5 minutes without a call, when the member restarts, and
- * when a password changes. A caller whose token is rejected calls {@link #renew} to trigger a new
- * login.
+ * when a password changes. A caller whose token is rejected calls {@link #discardToken} to trigger
+ * a new login.
  */
 final class EtcdLogin extends CallCredentials {
 
@@ -64,7 +64,7 @@ final class EtcdLogin extends CallCredentials {
      *
      * @param callStartedAt the start time of the rejected call, on the monotonic clock
      */
-    synchronized void renew(long callStartedAt) {
+    synchronized void discardToken(long callStartedAt) {
         if (login != null && login.isDone() && callStartedAt - startedAt > 0) {
             login = null;
         }

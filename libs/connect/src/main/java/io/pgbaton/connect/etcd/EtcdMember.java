@@ -70,12 +70,13 @@ final class EtcdMember {
         ClientCalls.asyncUnaryCall(
                 channel.newCall(
                         method,
-                        answer.sent.on(within(failure == null ? attempt() : SLOWEST_ANSWER))),
+                        answer.sent.on(
+                                within(failure == null ? attemptTimeout() : SLOWEST_ANSWER))),
                 request,
                 answer);
         return answer.future.thenApply(
                 answered -> {
-                    quorumLatency.took(Duration.ofNanos(System.nanoTime() - answer.asked));
+                    quorumLatency.addSample(Duration.ofNanos(System.nanoTime() - answer.asked));
                     return answered;
                 });
     }
@@ -95,7 +96,7 @@ final class EtcdMember {
     }
 
     /** Returns a stub whose streams have no deadline. Use it only for watches. */
-    WatchGrpc.WatchStub watches() {
+    WatchGrpc.WatchStub watchStub() {
         return WatchGrpc.newStub(channel).withCallCredentials(login);
     }
 
@@ -105,9 +106,9 @@ final class EtcdMember {
      *
      * @param askedAt the time at which the watch was requested, on the monotonic clock
      */
-    void watchRefused(String reason, long askedAt) {
-        if (login != null && CallFailed.tokenForgotten(reason)) {
-            login.renew(askedAt);
+    void onWatchCanceled(String reason, long askedAt) {
+        if (login != null && CallFailed.isTokenInvalid(reason)) {
+            login.discardToken(askedAt);
         }
     }
 
@@ -123,7 +124,7 @@ final class EtcdMember {
      * Returns the timeout for one call: a fixed allowance plus twice the recent latency, or the
      * whole request budget while the latency is unknown.
      */
-    Duration attempt() {
+    Duration attemptTimeout() {
         return quorumLatency.known()
                 ? timings.attempt().plus(quorumLatency().multipliedBy(2))
                 : timings.budget();
@@ -131,7 +132,7 @@ final class EtcdMember {
 
     /** Returns the latency of recent quorum reads, or zero while it is unknown. */
     Duration quorumLatency() {
-        return quorumLatency.time();
+        return quorumLatency.estimate();
     }
 
     /** Returns the failure of the latest call, or null if that call succeeded. */
@@ -143,7 +144,7 @@ final class EtcdMember {
      * Returns the certificate, login or permission error of the latest call, or null if the call
      * was accepted or did not reach the member.
      */
-    @Nullable String refusal() {
+    @Nullable String accessDenial() {
         return refusal;
     }
 
@@ -157,7 +158,7 @@ final class EtcdMember {
      */
     boolean reachable() {
         CallFailed last = failure;
-        return last == null || last.answered();
+        return last == null || last.cameFromEtcd();
     }
 
     /**
@@ -174,7 +175,7 @@ final class EtcdMember {
             return;
         }
         renewedAt = now;
-        if (!last.answered()) {
+        if (!last.cameFromEtcd()) {
             channel.enterIdle();
             channel.resetConnectBackoff();
             channel.getState(true);
@@ -186,7 +187,7 @@ final class EtcdMember {
     }
 
     private CallOptions withDeadline() {
-        return within(attempt());
+        return within(attemptTimeout());
     }
 
     private CallOptions within(Duration deadline) {
@@ -203,11 +204,11 @@ final class EtcdMember {
 
     private CallFailed failed(Status status, SentMark sent, long askedAt) {
         CallFailed failed = new CallFailed(endpoint.toString(), status, sent.sent());
-        refusal = failed.refusal();
-        if (login != null && failed.tokenForgotten()) {
-            login.renew(askedAt);
+        refusal = failed.accessDenial();
+        if (login != null && failed.isTokenInvalid()) {
+            login.discardToken(askedAt);
         }
-        if (failed.definite()) {
+        if (failed.isPermanent()) {
             failure = null;
         } else if (askedAt - answeredCallAt >= 0) {
             // This failure counts only because no newer call has succeeded; otherwise it would be

@@ -62,11 +62,11 @@ final class EtcdMembers {
      * this process is slow.
      */
     Duration budget() {
-        return timings.budget().plus(slack());
+        return timings.budget().plus(latencyAllowance());
     }
 
     /** Returns the extra time to allow for the recent latency of the preferred member. */
-    Duration slack() {
+    Duration latencyAllowance() {
         return inOrder().getFirst().quorumLatency().multipliedBy(2);
     }
 
@@ -74,7 +74,7 @@ final class EtcdMembers {
      * Returns the members with the healthy ones first, each group sorted by its shortest round-trip
      * time.
      */
-    List<EtcdMember> nearest() {
+    List<EtcdMember> byRoundTrip() {
         return inOrder().stream()
                 .sorted(
                         Comparator.<EtcdMember, Boolean>comparing(m -> m.failure() != null)
@@ -103,7 +103,8 @@ final class EtcdMembers {
      *     access to this client
      * @throws CallFailed if etcd rejects the request in a way that a retry cannot fix
      */
-    <A> A ask(String what, Duration budget, Function<EtcdMember, CompletableFuture<A>> call) {
+    <A> A callHedged(
+            String what, Duration budget, Function<EtcdMember, CompletableFuture<A>> call) {
         long end = System.nanoTime() + budget.toNanos();
         BlockingQueue<Outcome<A>> outcomes = new LinkedBlockingQueue<>();
         Deque<Turn> turns = new ArrayDeque<>();
@@ -114,7 +115,7 @@ final class EtcdMembers {
         while (true) {
             long now = System.nanoTime();
             if (now - end >= 0 || refusing.size() == members.size()) {
-                throw CallFailed.unavailable(
+                throw CallFailed.toStoreException(
                         what + ": no response from etcd within " + budget.toMillis() + " ms", last);
             }
             Turn turn = turns.peekFirst();
@@ -138,15 +139,15 @@ final class EtcdMembers {
                 return outcome.answer;
             }
             CallFailed failed = outcome.failure();
-            if (failed.definite()) {
+            if (failed.isPermanent()) {
                 throw failed;
             }
-            if (failed.refusal() != null) {
+            if (failed.accessDenial() != null) {
                 refusing.add(outcome.member);
             }
-            last = failed.refusal() != null || refusing.isEmpty() ? failed : last;
+            last = failed.accessDenial() != null || refusing.isEmpty() ? failed : last;
             nextLaunch = System.nanoTime();
-            Duration pause = pause(outcome.member.failingFor());
+            Duration pause = retryDelay(outcome.member.failingFor());
             turns.addLast(new Turn(outcome.member, nextLaunch + pause.toNanos()));
         }
     }
@@ -159,7 +160,7 @@ final class EtcdMembers {
      *     within the time budget
      * @throws CallFailed if etcd rejects the request in a way that a retry cannot fix
      */
-    <A> A once(String what, Function<EtcdMember, CompletableFuture<A>> call) {
+    <A> A callAtMostOnce(String what, Function<EtcdMember, CompletableFuture<A>> call) {
         long end = System.nanoTime() + budget().toNanos();
         while (true) {
             CallFailed last = null;
@@ -178,7 +179,7 @@ final class EtcdMembers {
                                     + ": etcd did not confirm the transaction, which may have been applied",
                             e);
                 }
-                if (last.definite()) {
+                if (last.isPermanent()) {
                     throw last;
                 }
                 if (!last.surelyNotApplied()) {
@@ -189,9 +190,10 @@ final class EtcdMembers {
                 }
             }
             if (System.nanoTime() - end >= 0) {
-                throw CallFailed.unavailable(what + ": no etcd member accepted the request", last);
+                throw CallFailed.toStoreException(
+                        what + ": no etcd member accepted the request", last);
             }
-            pause(what);
+            retryDelay(what);
         }
     }
 
@@ -200,11 +202,11 @@ final class EtcdMembers {
      *
      * @throws StoreUnavailable if the member does not respond or rejects the request
      */
-    <Q, A> A only(EtcdMember member, String what, MethodDescriptor<Q, A> method, Q request) {
+    <Q, A> A callMember(EtcdMember member, String what, MethodDescriptor<Q, A> method, Q request) {
         try {
             return member.call(method, request).get(budget().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw CallFailed.unavailable(what, unwrap(e));
+            throw CallFailed.toStoreException(what, unwrap(e));
         } catch (InterruptedException e) {
             throw interrupted(what, e);
         } catch (TimeoutException e) {
@@ -222,7 +224,7 @@ final class EtcdMembers {
      * that. But during a lasting loss of quorum every process retries at once, on machines whose
      * primaries are still serving clients.
      */
-    Duration pause(Duration failingFor) {
+    Duration retryDelay(Duration failingFor) {
         Duration pause = failingFor.dividedBy(PAUSE_PART);
         Duration longest = timings.pause().multipliedBy(LONGEST_PAUSE);
         if (pause.compareTo(timings.pause()) < 0) {
@@ -231,7 +233,7 @@ final class EtcdMembers {
         return pause.compareTo(longest) > 0 ? longest : pause;
     }
 
-    private void pause(String what) {
+    private void retryDelay(String what) {
         try {
             Thread.sleep(timings.pause());
         } catch (InterruptedException e) {

@@ -11,8 +11,8 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Json;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store.RawEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ final class EtcdRequests {
      * Builds a transaction that applies all changes or none. It succeeds only if the fence still
      * holds and each key has its expected revision.
      */
-    static TxnRequest commit(@Nullable Fence fence, List<Change<?>> changes) {
+    static TxnRequest commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         if (fence != null) {
             txn.addCompare(

@@ -8,9 +8,9 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreMember;
@@ -43,13 +43,13 @@ public final class EtcdStore implements Store {
     private final EtcdMembers members;
     private final EtcdHealth health;
     private final EtcdLeader leader;
-    private final EtcdConditions conditions;
+    private final EtcdMemberStatus conditions;
 
     private EtcdStore(EtcdMembers members, EtcdAccess access, EtcdTimings timings) {
         this.members = members;
         this.health = new EtcdHealth(members, timings);
         this.leader = new EtcdLeader(members);
-        this.conditions = new EtcdConditions(members, access.tls(), timings);
+        this.conditions = new EtcdMemberStatus(members, access.tls(), timings);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class EtcdStore implements Store {
     }
 
     @Override
-    public OptionalLong commit(@Nullable Fence fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
         if (changes.isEmpty()) {
             throw new IllegalArgumentException(
                     "an etcd transaction must contain at least one change");
@@ -116,8 +116,9 @@ public final class EtcdStore implements Store {
         TxnRequest request = EtcdRequests.commit(fence, changes);
         try {
             TxnResponse answer =
-                    members.once(what, member -> member.call(KVGrpc.getTxnMethod(), request));
-            health.answered();
+                    members.callAtMostOnce(
+                            what, member -> member.call(KVGrpc.getTxnMethod(), request));
+            health.recordQuorum();
             return answer.getSucceeded()
                     ? OptionalLong.of(answer.getHeader().getRevision())
                     : OptionalLong.empty();
@@ -125,7 +126,7 @@ public final class EtcdStore implements Store {
             if (e.leaseNotFound()) {
                 return OptionalLong.empty();
             }
-            throw CallFailed.unavailable(what + ": rejected by etcd", e);
+            throw CallFailed.toStoreException(what + ": rejected by etcd", e);
         }
     }
 
@@ -149,7 +150,7 @@ public final class EtcdStore implements Store {
 
     @Override
     public List<StoreMember> members() {
-        return conditions.now();
+        return conditions.fetchStatuses();
     }
 
     @Override
@@ -189,14 +190,14 @@ public final class EtcdStore implements Store {
     private RangeResponse read(String what, RangeRequest request) {
         try {
             RangeResponse answer =
-                    members.ask(
+                    members.callHedged(
                             what,
                             members.budget(),
                             member -> member.call(KVGrpc.getRangeMethod(), request));
-            health.answered();
+            health.recordQuorum();
             return answer;
         } catch (CallFailed e) {
-            throw CallFailed.unavailable(what + ": rejected by etcd", e);
+            throw CallFailed.toStoreException(what + ": rejected by etcd", e);
         }
     }
 }

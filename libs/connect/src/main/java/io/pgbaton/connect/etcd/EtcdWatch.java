@@ -30,7 +30,7 @@ final class EtcdWatch implements AutoCloseable {
     private final Consumer<KeyChange> onChange;
     private final Runnable onReset;
     private final List<MemberWatch> streams;
-    private final int few;
+    private final int initialStreams;
     private boolean disturbed;
     private final BlockingQueue<WatchResponse> responses = new LinkedBlockingQueue<>();
     private final Thread dispatcher;
@@ -47,25 +47,25 @@ final class EtcdWatch implements AutoCloseable {
         this.next = fromRevision;
         this.onChange = onChange;
         this.onReset = onReset;
-        this.streams = members.nearest().stream().map(m -> new MemberWatch(m, this)).toList();
-        this.few = (streams.size() + 1) / 2;
+        this.streams = members.byRoundTrip().stream().map(m -> new MemberWatch(m, this)).toList();
+        this.initialStreams = (streams.size() + 1) / 2;
         this.dispatcher = Thread.ofVirtual().name("etcd-watch " + prefix).unstarted(this::dispatch);
     }
 
     void start() {
         dispatcher.start();
-        streams.subList(0, few).forEach(MemberWatch::open);
+        streams.subList(0, initialStreams).forEach(MemberWatch::open);
     }
 
     /** Extends the watch to all members. Called when one of its streams has ended. */
-    void disturbed() {
+    void watchAllMembers() {
         synchronized (streams) {
             if (disturbed) {
                 return;
             }
             disturbed = true;
         }
-        streams.subList(few, streams.size()).forEach(MemberWatch::open);
+        streams.subList(initialStreams, streams.size()).forEach(MemberWatch::open);
     }
 
     String prefix() {
@@ -73,7 +73,7 @@ final class EtcdWatch implements AutoCloseable {
     }
 
     /** Returns the first revision that has not been delivered yet. */
-    long next() {
+    long nextRevision() {
         return next;
     }
 
@@ -82,7 +82,7 @@ final class EtcdWatch implements AutoCloseable {
     }
 
     /** Queues a response for delivery. Each stream calls this on its own thread, in order. */
-    void received(WatchResponse response) {
+    void enqueueResponse(WatchResponse response) {
         responses.add(response);
     }
 

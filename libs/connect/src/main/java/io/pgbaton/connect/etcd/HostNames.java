@@ -32,7 +32,7 @@ final class HostNames extends NameResolverProvider {
 
     /** Returns the gRPC target string for opening a channel to a member through this resolver. */
     static String target(Endpoint endpoint) {
-        HostResolver.shared().keep(endpoint.host());
+        HostResolver.shared().cacheForOutage(endpoint.host());
         NameResolverRegistry.getDefaultRegistry().register(ONLY);
         return SCHEME + ":///" + endpoint;
     }

@@ -31,7 +31,9 @@ final class MemberWatch {
         }
         Stream stream = new Stream();
         current = stream;
-        member.watches().watch(stream).onNext(EtcdRequests.watch(watch.prefix(), watch.next()));
+        member.watchStub()
+                .watch(stream)
+                .onNext(EtcdRequests.watch(watch.prefix(), watch.nextRevision()));
     }
 
     synchronized void close() {
@@ -48,7 +50,7 @@ final class MemberWatch {
         LOG.debugf(
                 "etcd watch stream ended member=%s prefix=%s reason=%s",
                 member, watch.prefix(), reason);
-        Thread.startVirtualThread(watch::disturbed);
+        Thread.startVirtualThread(watch::watchAllMembers);
         CompletableFuture.delayedExecutor(
                         REOPEN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                 .execute(this::open);
@@ -66,10 +68,10 @@ final class MemberWatch {
 
         @Override
         public void onNext(WatchResponse response) {
-            watch.received(response);
+            watch.enqueueResponse(response);
             if (response.getCanceled()) {
                 cancel();
-                member.watchRefused(response.getCancelReason(), askedAt);
+                member.onWatchCanceled(response.getCancelReason(), askedAt);
                 ended(this, response.getCancelReason());
             }
         }

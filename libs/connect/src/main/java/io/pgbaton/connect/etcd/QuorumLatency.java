@@ -15,7 +15,7 @@ final class QuorumLatency {
     private int count;
 
     /** Records the response time of a probe. */
-    synchronized void took(Duration time) {
+    synchronized void addSample(Duration time) {
         newest[next] = time.toNanos();
         next = (next + 1) % newest.length;
         count = Math.min(count + 1, newest.length);
@@ -27,7 +27,7 @@ final class QuorumLatency {
     }
 
     /** Returns the estimated latency, or zero while it is unknown. */
-    synchronized Duration time() {
+    synchronized Duration estimate() {
         long[] sorted = Arrays.stream(newest, 0, count).sorted().toArray();
         return known() ? Duration.ofNanos(sorted[Math.max(0, count - 2)]) : Duration.ZERO;
     }

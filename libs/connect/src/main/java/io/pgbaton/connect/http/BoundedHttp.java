@@ -103,13 +103,13 @@ public final class BoundedHttp implements AutoCloseable {
             BodyHandler<T> body,
             Duration timeout) {
         CompletableFuture<HttpResponse<T>> answer = new CompletableFuture<>();
-        reached(to)
+        uriHost(to)
                 .thenCompose(
                         host -> {
                             HttpRequest.Builder asked = HttpRequest.newBuilder(to.uri(host));
                             String login = to.login();
                             if (login != null) {
-                                asked.setHeader("Authorization", ofUrl(login));
+                                asked.setHeader("Authorization", authorizationFromUrl(login));
                             }
                             CompletableFuture<HttpResponse<T>> sent =
                                     http.sendAsync(
@@ -127,7 +127,7 @@ public final class BoundedHttp implements AutoCloseable {
      * Returns the host to put in the URI: the host name, or its numeric address if Java's HTTP
      * client rejects the name.
      */
-    private static CompletableFuture<String> reached(ServerAddress to) {
+    private static CompletableFuture<String> uriHost(ServerAddress to) {
         if (to.uri(to.host()).getHost() != null) {
             return CompletableFuture.completedFuture(to.host());
         }
@@ -165,7 +165,7 @@ public final class BoundedHttp implements AutoCloseable {
      *
      * @param encoded the user name and password, percent-encoded as in the URL
      */
-    public static String ofUrl(String encoded) {
+    public static String authorizationFromUrl(String encoded) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Matcher digits = ENCODED.matcher(encoded);
         int done = 0;

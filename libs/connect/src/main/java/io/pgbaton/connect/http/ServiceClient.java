@@ -57,13 +57,13 @@ public final class ServiceClient implements AutoCloseable {
     public CompletableFuture<byte[]> get(String address, String path, Duration timeout) {
         ServerAddress server;
         try {
-            server = ServerAddress.http(address).at(path);
+            server = ServerAddress.parseHttp(address).withPath(path);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     new ServiceRefusal(
                             "has an invalid address; use host:port or https://host:port", e));
         }
-        HostResolver.shared().keep(server.host());
+        HostResolver.shared().cacheForOutage(server.host());
         return http.send(server, this::showingToken, timeout)
                 .exceptionally(
                         failure -> {
@@ -97,7 +97,7 @@ public final class ServiceClient implements AutoCloseable {
                 failure instanceof CompletionException && failure.getCause() != null
                         ? failure.getCause()
                         : failure;
-        String flaw = CertificateFlaw.words(cause);
+        String flaw = CertificateFlaw.describe(cause);
         if (flaw == null && cause instanceof SSLException) {
             flaw =
                     String.valueOf(cause.getMessage()).contains(NO_TLS)

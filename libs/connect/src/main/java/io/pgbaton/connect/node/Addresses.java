@@ -22,7 +22,7 @@ public final class Addresses implements Function<String, Set<String>> {
 
     @Override
     public Set<String> apply(String host) {
-        return within(host, PATIENCE).stream()
+        return resolveWithin(host, PATIENCE).stream()
                 .map(InetAddress::getHostAddress)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -31,12 +31,12 @@ public final class Addresses implements Function<String, Set<String>> {
      * Returns a host's addresses in the resolver's order, or an empty list if it has none or is not
      * resolved within the given time.
      */
-    public List<InetAddress> within(String host, Duration time) {
-        return HostResolver.shared().within(host, time);
+    public List<InetAddress> resolveWithin(String host, Duration time) {
+        return HostResolver.shared().resolveWithin(host, time);
     }
 
     /** Returns whether two host names or addresses refer to the same host. */
-    public boolean meet(String one, String other) {
+    public boolean sameHost(String one, String other) {
         return one.equalsIgnoreCase(other) || !Collections.disjoint(apply(one), apply(other));
     }
 }

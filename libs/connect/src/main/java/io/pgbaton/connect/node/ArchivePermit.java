@@ -20,7 +20,7 @@ public record ArchivePermit(Session session, Duration step) {
 
     private static final String SETTING = "pgbaton.archive";
 
-    private static final String FREE =
+    private static final String TRY_LOCK =
             "select pg_try_advisory_lock(" + ControlSession.LOCK_KEY + ")";
 
     /**
@@ -32,7 +32,7 @@ public record ArchivePermit(Session session, Duration step) {
     }
 
     /** Returns whether the primary's configuration files already contain the given permit. */
-    public boolean has(String permit) throws NodeException {
+    public boolean isWritten(String permit) throws NodeException {
         return permit.equals(session.query(FileSettings.query(SETTING), step).single());
     }
 
@@ -41,8 +41,8 @@ public record ArchivePermit(Session session, Duration step) {
      *
      * @return the node's promise, or empty if another session holds the lock
      */
-    public Optional<Promise> lock() throws NodeException {
-        return session.query(FREE, step).isTrue() ? Optional.of(promise()) : Optional.empty();
+    public Optional<Promise> tryLock() throws NodeException {
+        return session.query(TRY_LOCK, step).isTrue() ? Optional.of(promise()) : Optional.empty();
     }
 
     /** Returns the node's current promise. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record ClientOptions(
         String hostName,
         Tls tls,
-        Demand channelBinding,
+        Requirement channelBinding,
         Set<String> methods,
         @Nullable String peer,
         String serverOptions) {
@@ -36,7 +36,7 @@ public record ClientOptions(
     private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     /** Whether a feature is never used, used if the server offers it, or required. */
-    public enum Demand {
+    public enum Requirement {
         DISABLE,
         PREFER,
         REQUIRE
@@ -80,7 +80,7 @@ public record ClientOptions(
         return new ClientOptions(
                 "",
                 tls(string),
-                Demand.valueOf(binding.toUpperCase(Locale.ROOT)),
+                Requirement.valueOf(binding.toUpperCase(Locale.ROOT)),
                 string.value("require_auth")
                         .map(ClientOptions::methods)
                         .orElse(Set.copyOf(METHODS)),

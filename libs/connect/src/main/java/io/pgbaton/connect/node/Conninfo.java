@@ -26,7 +26,9 @@ public final class Conninfo {
      * hostaddr}, and in the database, which the first release did not write.
      */
     public static boolean same(String found, String wanted) {
-        return at(found, null).replace(DATABASE, "").equals(at(wanted, null).replace(DATABASE, ""));
+        return withHostaddr(found, null)
+                .replace(DATABASE, "")
+                .equals(withHostaddr(wanted, null).replace(DATABASE, ""));
     }
 
     /**
@@ -35,7 +37,7 @@ public final class Conninfo {
      *
      * @param address a numeric address, or null to let libpq resolve the host
      */
-    public static String at(String conninfo, @Nullable String address) {
+    public static String withHostaddr(String conninfo, @Nullable String address) {
         String byName = HOSTADDR.matcher(conninfo).replaceFirst("");
         return address == null ? byName : "hostaddr=" + Sql.conninfoValue(address) + " " + byName;
     }
@@ -43,14 +45,14 @@ public final class Conninfo {
     /** Like {@link #of(ClusterSpec, String, String)}, with the node's route to the primary. */
     public static String of(
             ClusterSpec spec, String node, String primary, ReplicationRoutes routes) {
-        return at(of(spec, node, primary), routes.address(node, primary));
+        return withHostaddr(of(spec, node, primary), routes.address(node, primary));
     }
 
     /**
      * Returns a connection string for logging in to a node as the replication role, for any
      * purpose. The options from the cluster file come last.
      */
-    public static String login(ClusterSpec spec, String node) {
+    public static String forReplicationLogin(ClusterSpec spec, String node) {
         ClusterSpec.Node to = spec.nodeOrThrow(node);
         ClusterSpec.Replication replication = spec.credentials().replication();
         return "host="
@@ -76,7 +78,7 @@ public final class Conninfo {
      * synchronous_standby_names} matches, and sets keepalives that detect a dead host.
      */
     public static String of(ClusterSpec spec, String node, String primary) {
-        return login(spec, primary)
+        return forReplicationLogin(spec, primary)
                 + " application_name="
                 + Sql.conninfoValue(node)
                 + " connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3"

@@ -48,7 +48,7 @@ public final class ControlSession implements AutoCloseable {
      * A query that terminates all other control sessions, and tries to take the lock only if there
      * were none.
      */
-    private static final String LOCK_ALONE =
+    private static final String TERMINATE_OTHERS_OR_LOCK =
             """
             with others as materialized (
               select pg_terminate_backend(pid) from (
@@ -88,7 +88,7 @@ public final class ControlSession implements AutoCloseable {
      *
      * @param mine the promise (epoch and token) of the decider on whose behalf the session acts
      * @param step the timeout of each statement; opening takes at most three times as long
-     * @throws PromiseForbids if the node has a higher promise
+     * @throws HigherPromiseException if the node has a higher promise
      * @throws StepGuard.LeadershipLost if too little of the lease remains for a statement
      */
     public static ControlSession open(
@@ -161,9 +161,9 @@ public final class ControlSession implements AutoCloseable {
             ControlSession control = new ControlSession(address, session, mine, guard, step);
             // Also check the promise before terminating any session: an outdated decider must not
             // terminate a newer decider's session.
-            control.refuseHigher();
+            control.failIfHigherPromise();
             if (locking.lock(control)) {
-                control.refuseHigher();
+                control.failIfHigherPromise();
                 opened = true;
                 return Optional.of(control);
             }
@@ -175,10 +175,10 @@ public final class ControlSession implements AutoCloseable {
         }
     }
 
-    private void refuseHigher() throws NodeException {
-        promised = promised();
+    private void failIfHigherPromise() throws NodeException {
+        promised = readPromise();
         if (promised.forbids(mine)) {
-            throw new PromiseForbids(address.node(), promised, mine);
+            throw new HigherPromiseException(address.node(), promised, mine);
         }
     }
 
@@ -188,7 +188,7 @@ public final class ControlSession implements AutoCloseable {
     }
 
     private void takeLock(long deadline) throws NodeException {
-        while (!execute(LOCK_ALONE).isTrue()) {
+        while (!execute(TERMINATE_OTHERS_OR_LOCK).isTrue()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new NodeException(
                         NodeException.Kind.REJECTED,
@@ -220,7 +220,7 @@ public final class ControlSession implements AutoCloseable {
      * Returns the node's promise, read from its configuration files, because any role can override
      * the loaded value in its own session.
      */
-    public Promise promised() throws NodeException {
+    public Promise readPromise() throws NodeException {
         return Promise.parse(fileSetting(Promise.SETTING));
     }
 
@@ -315,12 +315,12 @@ public final class ControlSession implements AutoCloseable {
     }
 
     /** Returns the promise of the decider on whose behalf this session acts. */
-    public Promise mine() {
+    public Promise ownPromise() {
         return mine;
     }
 
     /** Returns the timeout of each statement. */
-    public Duration step() {
+    public Duration statementTimeout() {
         return step;
     }
 

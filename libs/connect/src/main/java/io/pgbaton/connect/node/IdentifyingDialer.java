@@ -80,7 +80,7 @@ public final class IdentifyingDialer implements NodeDialer {
         if (!known.isRecorded(node, facts)) {
             onChange.accept(node);
         }
-        Optional<String> objection = known.objection(node, facts);
+        Optional<String> objection = known.rejectionReason(node, facts);
         if (objection.isPresent()) {
             throw new NodeException(
                     NodeException.Kind.UNIDENTIFIED,

@@ -32,7 +32,7 @@ public record Login(
      * Returns a login of the control role for a session that only reads, and therefore takes no
      * lock (I11).
      */
-    public static Login look(Role role, String database) {
+    public static Login readOnly(Role role, String database) {
         return new Login(role, database, "pgbaton-look", false);
     }
 

@@ -59,7 +59,7 @@ public interface Session extends AutoCloseable {
     /**
      * Returns the expiry time of the server's certificate, or null if the server presented none.
      */
-    default @Nullable Instant certifiedUntil() {
+    default @Nullable Instant certificateExpiry() {
         return null;
     }
 

@@ -38,7 +38,10 @@ public record KnownBackends(
      * Returns the node that a backend refers to, or empty if it is not one of the cluster's nodes.
      */
     public Optional<Node> node(Backend backend) {
-        return found(node -> Hosts.key(node.endpoint()).equals(Hosts.key(backend.endpoint())))
+        return found(
+                        node ->
+                                Hosts.normalizedEndpoint(node.endpoint())
+                                        .equals(Hosts.normalizedEndpoint(backend.endpoint())))
                 .or(() -> found(node -> sameServer(node, backend)))
                 .or(() -> found(node -> node.name().equals(backend.application())));
     }
@@ -47,7 +50,7 @@ public record KnownBackends(
      * Returns a message, with a remedy where there is one, for each missing, duplicate, detached or
      * unknown backend. The list is empty if there is no such problem.
      */
-    public List<String> remarks() {
+    public List<String> problems() {
         List<String> remarks = new ArrayList<>();
         for (Node node : nodes) {
             List<Backend> same =

@@ -63,9 +63,9 @@ public final class Pcp implements AutoCloseable {
     private static final Pattern STATE = Pattern.compile("\"StateName\"\\s*:\\s*\"([^\"]*)\"");
 
     private final NodeAddress address;
-    private final Wire wire;
+    private final PcpConnection wire;
 
-    private Pcp(NodeAddress address, Wire wire) {
+    private Pcp(NodeAddress address, PcpConnection wire) {
         this.address = address;
         this.wire = wire;
     }
@@ -79,7 +79,7 @@ public final class Pcp implements AutoCloseable {
      */
     public static Pcp open(NodeAddress address, Role user, Duration time) throws PcpFailure {
         String password = password(user);
-        Wire wire = new Wire(address, time);
+        PcpConnection wire = new PcpConnection(address, time);
         try {
             Pcp pcp = new Pcp(address, wire);
             pcp.logIn(user.user(), password);
@@ -117,7 +117,7 @@ public final class Pcp implements AutoCloseable {
      * Returns whether pgpool uses the given backend as the primary. pgpool contacts that node
      * before it responds.
      */
-    public boolean leadsTo(int backend) throws PcpFailure {
+    public boolean usesAsPrimary(int backend) throws PcpFailure {
         return nodes(backend).stream().anyMatch(Pcp::leads);
     }
 
@@ -126,9 +126,9 @@ public final class Pcp implements AutoCloseable {
      * pgpool writes log lines for each backend that is queried.
      *
      * @param backends the numbers of all backends
-     * @param rash see {@link PgpoolSettings#rash}
+     * @param rash see {@link PgpoolSettings#detachesWithoutHealthCheck}
      */
-    public Map<Integer, Departure> departures(Collection<Integer> backends, boolean rash)
+    public Map<Integer, DetachInfo> detachments(Collection<Integer> backends, boolean rash)
             throws PcpFailure {
         Map<Integer, List<String>> gone = new HashMap<>();
         LocalDateTime led = LocalDateTime.MIN;
@@ -145,11 +145,11 @@ public final class Pcp implements AutoCloseable {
                 sure |= primary;
             }
         }
-        Map<Integer, Departure> departures = new HashMap<>();
+        Map<Integer, DetachInfo> departures = new HashMap<>();
         for (Map.Entry<Integer, List<String>> node : gone.entrySet()) {
             LocalDateTime at = time(node.getValue().get(CHANGED)).orElseThrow(this::garbled);
             LocalDateTime failed = time(node.getValue().get(FAILED)).orElse(null);
-            departures.put(node.getKey(), new Departure(at, failed, led, rash));
+            departures.put(node.getKey(), new DetachInfo(at, failed, led, rash));
         }
         return departures;
     }
@@ -158,7 +158,7 @@ public final class Pcp implements AutoCloseable {
      * Returns whether another member is the leader of this pgpool's watchdog. pgpool rejects the
      * request if it has no watchdog.
      */
-    public boolean follows() throws PcpFailure {
+    public boolean isWatchdogStandby() throws PcpFailure {
         Matcher state = STATE.matcher(String.join("", ask('W', "-1").texts()));
         if (!state.find()) {
             throw garbled();
@@ -180,7 +180,7 @@ public final class Pcp implements AutoCloseable {
      * Makes pgpool use a backend as the primary, without promoting anything. pgpool closes all
      * sessions, and uses no other backend until that backend is attached again.
      */
-    public void lead(int backend) throws PcpFailure {
+    public void setPrimary(int backend) throws PcpFailure {
         ask('J', backend + " ", "n");
     }
 
@@ -269,21 +269,21 @@ public final class Pcp implements AutoCloseable {
             if (first.equals(name)) {
                 items.add(parts);
             }
-            frame = answer(type);
+            frame = readResponse(type);
         }
         throw garbled();
     }
 
     private Frame ask(char type, String... texts) throws PcpFailure {
         wire.send(Frame.request(type, texts));
-        return answer(type);
+        return readResponse(type);
     }
 
     /**
      * Reads the response to a request. Its type is the request's letter in lowercase, except that J
      * is answered like D.
      */
-    private Frame answer(char request) throws PcpFailure {
+    private Frame readResponse(char request) throws PcpFailure {
         Frame frame = wire.receive();
         if (frame.type() == 'E') {
             throw new PcpFailure(

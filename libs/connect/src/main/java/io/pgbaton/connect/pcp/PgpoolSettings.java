@@ -41,7 +41,7 @@ public record PgpoolSettings(Map<String, String> values) {
      * Returns whether pgpool detaches backends for reasons other than a failure of its own health
      * check. With a watchdog, failed checks of the other members are enough.
      */
-    public boolean rash() {
+    public boolean detachesWithoutHealthCheck() {
         return Stream.of(
                         "failover_on_backend_error",
                         "failover_on_backend_shutdown",
@@ -54,7 +54,7 @@ public record PgpoolSettings(Map<String, String> values) {
      * Returns the reason why pgbaton must not manage this pgpool, because a PCP command would do
      * harm or have no effect. Returns empty if there is no such reason.
      */
-    public Optional<String> obstacle() {
+    public Optional<String> unmanageableReason() {
         if (!values.containsKey("backend_clustering_mode")) {
             return Optional.of("pgpool-II is older than 4.2; upgrade it");
         }

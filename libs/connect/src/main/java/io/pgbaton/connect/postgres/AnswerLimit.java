@@ -20,7 +20,7 @@ final class AnswerLimit extends ChannelInboundHandlerAdapter {
     private final AtomicLong received = new AtomicLong();
 
     /** Resets the byte count for the next result. */
-    void begin() {
+    void reset() {
         received.set(0);
     }
 

@@ -33,7 +33,7 @@ final class CertificateNames {
      * @throws CertificateException if the certificate is not for this host
      */
     static void check(X509Certificate certificate, String host) throws CertificateException {
-        boolean numeric = ServerAddress.literal(host);
+        boolean numeric = ServerAddress.isIpLiteral(host);
         List<String> names = alternatives(certificate, DNS_NAME);
         List<String> addresses = alternatives(certificate, IP_ADDRESS);
         if ((numeric ? addresses : names).isEmpty()) {
@@ -50,7 +50,7 @@ final class CertificateNames {
     }
 
     private static boolean same(String address, String host) {
-        return ServerAddress.literal(address)
+        return ServerAddress.isIpLiteral(address)
                 && !address.contains("/")
                 && InetAddress.ofLiteral(address).equals(InetAddress.ofLiteral(host));
     }

@@ -35,9 +35,9 @@ final class ClientTls {
             boolean encrypts = mode != SslMode.DISABLE;
             this.trust =
                     encrypts && encryption.verifies()
-                            ? new RecordingTrustManager(files.trust())
+                            ? new RecordingTrustManager(files.trustManager())
                             : null;
-            this.identity = encrypts ? files.identity() : null;
+            this.identity = encrypts ? files.keyManager() : null;
         } catch (UnusablePem e) {
             throw new NodeException(
                     NodeException.Kind.NOT_DIALLED, null, String.valueOf(e.getMessage()), e);
@@ -78,7 +78,7 @@ final class ClientTls {
      * Returns the problem with the server's certificate, as a phrase that follows the server's
      * name, or null if there is none.
      */
-    @Nullable String flaw() {
-        return trust == null ? null : CertificateFlaw.words(trust.refusal());
+    @Nullable String certificateProblem() {
+        return trust == null ? null : CertificateFlaw.describe(trust.refusal());
     }
 }

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.tls.CertificateFlaw;
 import io.pgbaton.cluster.tls.UnusablePem;
 import io.pgbaton.connect.node.ClientOptions;
-import io.pgbaton.connect.node.ClientOptions.Demand;
+import io.pgbaton.connect.node.ClientOptions.Requirement;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.NodeException.Kind;
@@ -45,7 +45,7 @@ final class LibpqAttempt {
     private final NodeAddress address;
     private final Login login;
     private final ClientOptions options;
-    private final @Nullable KnownLogins known;
+    private final @Nullable AuthMethodHistory known;
     private boolean triedTls;
 
     /**
@@ -54,7 +54,7 @@ final class LibpqAttempt {
      * @param known the authentication methods that servers have used before, or null if this server
      *     may always ask for the password in clear text
      */
-    LibpqAttempt(NodeAddress address, Login login, @Nullable KnownLogins known) {
+    LibpqAttempt(NodeAddress address, Login login, @Nullable AuthMethodHistory known) {
         this.address = address;
         this.login = login;
         this.options = Objects.requireNonNull(login.options());
@@ -67,7 +67,7 @@ final class LibpqAttempt {
     }
 
     /** Connects and logs in. Closes the socket if that fails. */
-    Session run(SocketAddress target, Demand tls, Duration timeout) throws NodeException {
+    Session run(SocketAddress target, Requirement tls, Duration timeout) throws NodeException {
         SocketChannel channel = open(target);
         CompletableFuture<Boolean> inTime = new CompletableFuture<>();
         inTime.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -80,7 +80,7 @@ final class LibpqAttempt {
         try {
             Session session =
                     target instanceof UnixDomainSocketAddress socket
-                            ? overUnixSocket(channel, socket)
+                            ? connectOverUnixSocket(channel, socket)
                             : overTcp(channel, target, tls);
             if (inTime.complete(true)) {
                 return session;
@@ -112,7 +112,7 @@ final class LibpqAttempt {
      * Connects over a Unix-domain socket. As in libpq, such a connection never uses TLS, whatever
      * {@code sslmode} is.
      */
-    private Session overUnixSocket(SocketChannel channel, UnixDomainSocketAddress socket)
+    private Session connectOverUnixSocket(SocketChannel channel, UnixDomainSocketAddress socket)
             throws IOException, NodeException {
         if (Files.notExists(socket.getPath())) {
             throw new NodeException(Kind.REFUSED, null, address + ": the socket does not exist");
@@ -133,13 +133,13 @@ final class LibpqAttempt {
                 null);
     }
 
-    private Session overTcp(SocketChannel channel, SocketAddress target, Demand tls)
+    private Session overTcp(SocketChannel channel, SocketAddress target, Requirement tls)
             throws IOException, NodeException {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         channel.connect(target);
-        if (tls != Demand.DISABLE
-                && (options.tls().direct() || LibpqTls.offered(channel.socket()))) {
+        if (tls != Requirement.DISABLE
+                && (options.tls().direct() || LibpqTls.requestTls(channel.socket()))) {
             triedTls = true;
             SSLSocket secured = LibpqTls.handshake(channel.socket(), options);
             return startUp(
@@ -147,7 +147,7 @@ final class LibpqAttempt {
                     new MessageStream(secured.getInputStream(), secured.getOutputStream()),
                     secured.getSession());
         }
-        if (tls == Demand.REQUIRE) {
+        if (tls == Requirement.REQUIRE) {
             throw rejected(
                     "the server does not support TLS, and sslmode is "
                             + options.tls().encryption().mode());
@@ -169,7 +169,7 @@ final class LibpqAttempt {
                                 .toInstant();
         LibpqAuthentication authentication =
                 new LibpqAuthentication(address, login, stream, tls, known);
-        stream.startup(parameters());
+        stream.sendStartup(parameters());
         int pid = 0;
         while (true) {
             Message message = stream.read();
@@ -182,7 +182,7 @@ final class LibpqAttempt {
                         error.sqlState(),
                         address + ": " + error.text());
             } else if (message.type() == 'R' && !authentication.accepted()) {
-                authentication.answer(message);
+                authentication.handleRequest(message);
             } else if (message.type() != 'N' && !authentication.accepted()) {
                 throw MessageStream.notPostgres();
             } else if (message.type() == 'K') {
@@ -211,7 +211,7 @@ final class LibpqAttempt {
         if (!(e instanceof SSLException)) {
             return Failures.ofConnect(address, e);
         }
-        String flaw = CertificateFlaw.words(e);
+        String flaw = CertificateFlaw.describe(e);
         return new NodeException(
                 Kind.REJECTED,
                 null,

@@ -6,7 +6,7 @@ import com.ongres.scram.common.exception.ScramException;
 import com.ongres.scram.common.util.TlsServerEndpoint;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.connect.node.ClientOptions;
-import io.pgbaton.connect.node.ClientOptions.Demand;
+import io.pgbaton.connect.node.ClientOptions.Requirement;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.postgres.MessageStream.Message;
@@ -47,7 +47,7 @@ final class LibpqAuthentication {
     private final ClientOptions options;
     private final MessageStream stream;
     private final @Nullable SSLSession tls;
-    private final @Nullable KnownLogins known;
+    private final @Nullable AuthMethodHistory known;
 
     private boolean answered;
 
@@ -71,7 +71,7 @@ final class LibpqAuthentication {
             Login login,
             MessageStream stream,
             @Nullable SSLSession tls,
-            @Nullable KnownLogins known) {
+            @Nullable AuthMethodHistory known) {
         this.address = address;
         this.login = login;
         this.options = Objects.requireNonNull(login.options());
@@ -86,7 +86,7 @@ final class LibpqAuthentication {
     }
 
     /** Handles one Authentication message. */
-    void answer(Message request) throws IOException, NodeException {
+    void handleRequest(Message request) throws IOException, NodeException {
         int code = request.body().getInt();
         try {
             switch (code) {
@@ -115,27 +115,27 @@ final class LibpqAuthentication {
             throw refusal("the server ended SCRAM authentication without proving its identity");
         }
         if (!answered) {
-            allow("none", false);
+            requireAllowedMethod("none", false);
         }
         accepted = true;
     }
 
     private void sendInClear() throws IOException, NodeException {
-        allow("password", false);
+        requireAllowedMethod("password", false);
         String password = password();
-        if (known != null && !known.mayAskInClear(server())) {
+        if (known != null && !known.allowsCleartextPassword(server())) {
             throw refusal(
                     "the server asks for the password in clear text, which it did not before, and"
                             + " its identity is not verified; use sslmode=verify-full");
         }
-        stream.send('p', MessageStream.string(password));
+        stream.send('p', MessageStream.readString(password));
     }
 
     private void sendMd5(byte[] salt) throws IOException, NodeException {
-        allow("md5", false);
+        requireAllowedMethod("md5", false);
         String stored = md5(utf8(password()), utf8(login.role().user()));
         noteProof();
-        stream.send('p', MessageStream.string("md5" + md5(utf8(stored), salt)));
+        stream.send('p', MessageStream.readString("md5" + md5(utf8(stored), salt)));
     }
 
     private void beginScram(Message request)
@@ -148,11 +148,12 @@ final class LibpqAuthentication {
             throw unsupported(String.join(", ", mechanisms));
         }
         byte[] binding =
-                tls == null || options.channelBinding() == Demand.DISABLE
+                tls == null || options.channelBinding() == Requirement.DISABLE
                         ? new byte[0]
                         : TlsServerEndpoint.getChannelBindingData(
                                 (X509Certificate) tls.getPeerCertificates()[0]);
-        allow("scram-sha-256", binding.length > 0 && mechanisms.contains(SCRAM_PLUS));
+        requireAllowedMethod(
+                "scram-sha-256", binding.length > 0 && mechanisms.contains(SCRAM_PLUS));
         ScramClient client =
                 ScramClient.builder()
                         .advertisedMechanisms(mechanisms)
@@ -166,7 +167,7 @@ final class LibpqAuthentication {
         byte[] first = utf8(client.clientFirstMessage().toString());
         stream.send(
                 'p',
-                MessageStream.string(client.getScramMechanism().getName()),
+                MessageStream.readString(client.getScramMechanism().getName()),
                 MessageStream.int32(first.length),
                 first);
     }
@@ -186,7 +187,7 @@ final class LibpqAuthentication {
      * @param bound whether the method uses channel binding, which proves that both sides see the
      *     same TLS connection
      */
-    private void allow(String method, boolean bound) throws NodeException {
+    private void requireAllowedMethod(String method, boolean bound) throws NodeException {
         String asked =
                 method.equals("none")
                         ? "the server asks for no authentication"
@@ -194,7 +195,7 @@ final class LibpqAuthentication {
         if (!options.methods().contains(method)) {
             throw refusal(asked + ", which require_auth does not allow");
         }
-        if (options.channelBinding() == Demand.REQUIRE && !bound) {
+        if (options.channelBinding() == Requirement.REQUIRE && !bound) {
             throw refusal(
                     "channel_binding=require, but "
                             + (tls == null
@@ -222,7 +223,7 @@ final class LibpqAuthentication {
 
     private void noteProof() {
         if (known != null) {
-            known.asksForProof(server());
+            known.recordChallengeResponse(server());
         }
     }
 

@@ -5,7 +5,7 @@ import io.pgbaton.cluster.access.UnixSockets;
 import io.pgbaton.cluster.spec.Encryption;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.connect.node.Addresses;
-import io.pgbaton.connect.node.ClientOptions.Demand;
+import io.pgbaton.connect.node.ClientOptions.Requirement;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -21,17 +21,17 @@ import javax.net.ssl.SSLException;
 
 /**
  * Connects as libpq does, with the login of a user's connection string ({@code
- * connect.node.TypedLogin}). The services use {@link PgDialer}; decision 0115 explains why there
- * are two. Thread-safe; calls block.
+ * connect.node.ConnectionStringLogin}). The services use {@link PgDialer}; decision 0115 explains
+ * why there are two. Thread-safe; calls block.
  */
 public final class LibpqDialer implements NodeDialer {
 
     private static final String INVALID_AUTHORIZATION = "28000";
 
-    private final KnownLogins knownLogins = new KnownLogins();
+    private final AuthMethodHistory knownLogins = new AuthMethodHistory();
 
     public LibpqDialer() {
-        SaltedPasswords.remember();
+        SaltedPasswords.installCache();
     }
 
     /** Tries the host's addresses in order until one answers, each with the whole timeout. */
@@ -41,15 +41,15 @@ public final class LibpqDialer implements NodeDialer {
         if (UnixSockets.isDirectory(address.host())) {
             SocketAddress socket =
                     UnixDomainSocketAddress.of(UnixSockets.file(address.host(), address.port()));
-            return new LibpqAttempt(address, login, null).run(socket, Demand.DISABLE, timeout);
+            return new LibpqAttempt(address, login, null).run(socket, Requirement.DISABLE, timeout);
         }
-        List<InetAddress> candidates = new Addresses().within(address.host(), timeout);
+        List<InetAddress> candidates = new Addresses().resolveWithin(address.host(), timeout);
         NodeException failure =
                 new NodeException(
                         Kind.SILENT, null, address + ": the host name cannot be resolved");
         for (InetAddress candidate : candidates) {
             try {
-                return overTcp(
+                return connectOverTcp(
                         address, new InetSocketAddress(candidate, address.port()), login, timeout);
             } catch (NodeException e) {
                 if (e.kind() == Kind.REJECTED || e.kind() == Kind.NOT_DIALLED) {
@@ -65,15 +65,15 @@ public final class LibpqDialer implements NodeDialer {
      * Connects to one TCP address. With {@code sslmode} {@code allow} a rejected connection is
      * retried with TLS, and with {@code prefer} without it.
      */
-    private Session overTcp(
+    private Session connectOverTcp(
             NodeAddress address, SocketAddress target, Login login, Duration timeout)
             throws NodeException {
         Encryption.Mode mode = login.role().encryption().mode();
-        Demand tls =
+        Requirement tls =
                 switch (mode) {
-                    case DISABLE, ALLOW -> Demand.DISABLE;
-                    case PREFER -> Demand.PREFER;
-                    case REQUIRE, VERIFY_CA, VERIFY_FULL -> Demand.REQUIRE;
+                    case DISABLE, ALLOW -> Requirement.DISABLE;
+                    case PREFER -> Requirement.PREFER;
+                    case REQUIRE, VERIFY_CA, VERIFY_FULL -> Requirement.REQUIRE;
                 };
         LibpqAttempt first = attempt(address, login);
         try {
@@ -87,7 +87,10 @@ public final class LibpqDialer implements NodeDialer {
             }
             try {
                 return attempt(address, login)
-                        .run(target, first.triedTls() ? Demand.DISABLE : Demand.REQUIRE, timeout);
+                        .run(
+                                target,
+                                first.triedTls() ? Requirement.DISABLE : Requirement.REQUIRE,
+                                timeout);
             } catch (NodeException second) {
                 // If the second attempt fails on the password, pg_hba.conf accepts only that kind
                 // of connection, so report that error.

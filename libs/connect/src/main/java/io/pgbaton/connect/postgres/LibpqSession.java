@@ -73,7 +73,7 @@ final class LibpqSession implements Session {
             throw broken("the session is closed");
         }
         try {
-            stream.send('Q', MessageStream.string(sql));
+            stream.send('Q', MessageStream.readString(sql));
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (IOException e) {
             abort();
@@ -98,7 +98,7 @@ final class LibpqSession implements Session {
         NodeException end;
         try {
             while (true) {
-                readAnswer();
+                readResponse();
             }
         } catch (NodeException e) {
             end = e;
@@ -113,7 +113,7 @@ final class LibpqSession implements Session {
      * Reads messages up to ReadyForQuery. If the query had several statements, the result is that
      * of the last one that returns rows.
      */
-    private void readAnswer() throws IOException, NodeException {
+    private void readResponse() throws IOException, NodeException {
         List<String> columns = List.of();
         List<List<@Nullable String>> values = new ArrayList<>();
         ServerError error = null;
@@ -192,7 +192,7 @@ final class LibpqSession implements Session {
     }
 
     @Override
-    public @Nullable Instant certifiedUntil() {
+    public @Nullable Instant certificateExpiry() {
         return certifiedUntil;
     }
 

@@ -37,7 +37,7 @@ final class LibpqTls {
      * Asks the server whether it supports TLS. Exactly one byte is read, so nothing that was sent
      * in clear text can pass for encrypted later (CVE-2021-23222).
      */
-    static boolean offered(Socket socket) throws IOException {
+    static boolean requestTls(Socket socket) throws IOException {
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(8).putInt(8).putInt(SSL_REQUEST).array());
         return switch (socket.getInputStream().read()) {
@@ -119,7 +119,7 @@ final class LibpqTls {
     private static List<SNIServerName> serverNames(ClientOptions options) {
         String host = options.hostName();
         return options.tls().sni()
-                        && !ServerAddress.literal(host)
+                        && !ServerAddress.isIpLiteral(host)
                         && !host.matches(".*(_|-\\.|-$).*")
                 ? List.of(new SNIHostName(host))
                 : List.of();
@@ -128,10 +128,10 @@ final class LibpqTls {
     private static SSLContext context(ClientOptions.Tls tls) {
         Encryption encryption = tls.encryption();
         TlsFiles files = new TlsFiles(encryption.rootCert(), encryption.cert(), encryption.key());
-        KeyManager identity = files.identity(tls.passphrase());
+        KeyManager identity = files.keyManager(tls.passphrase());
         TrustManager trust =
                 verifies(encryption)
-                        ? files.trust()
+                        ? files.trustManager()
                         : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
         try {
             SSLContext context = SSLContext.getInstance("TLS");

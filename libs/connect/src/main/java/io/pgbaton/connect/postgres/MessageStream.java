@@ -97,13 +97,13 @@ final class MessageStream {
     }
 
     /** Sends the StartupMessage, which has no type byte. */
-    void startup(Map<String, String> parameters) throws IOException {
+    void sendStartup(Map<String, String> parameters) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(int32(3 << 16));
         parameters.forEach(
                 (name, value) -> {
-                    body.writeBytes(string(name));
-                    body.writeBytes(string(value));
+                    body.writeBytes(readString(name));
+                    body.writeBytes(readString(value));
                 });
         body.write(0);
         out.write(framed(new byte[0], body.toByteArray()));
@@ -127,7 +127,7 @@ final class MessageStream {
                 .array();
     }
 
-    static byte[] string(String text) {
+    static byte[] readString(String text) {
         return (text + '\0').getBytes(StandardCharsets.UTF_8);
     }
 

@@ -56,7 +56,7 @@ public final class PgDialer implements NodeDialer {
     private final Vertx vertx;
     private final NetClient pings;
     private final UnfinishedLogins unfinished;
-    private final KnownLogins knownLogins = new KnownLogins();
+    private final AuthMethodHistory knownLogins = new AuthMethodHistory();
 
     /** The servers that are known to accept only encrypted connections. */
     private final Set<NodeAddress> encrypted = ConcurrentHashMap.newKeySet();
@@ -77,7 +77,7 @@ public final class PgDialer implements NodeDialer {
      *     with its caller's timeout
      */
     public PgDialer(Vertx vertx, Duration patience) {
-        SaltedPasswords.remember();
+        SaltedPasswords.installCache();
         this.vertx = vertx;
         this.unfinished = new UnfinishedLogins(vertx, patience);
         this.pings =
@@ -102,12 +102,12 @@ public final class PgDialer implements NodeDialer {
         try {
             return connect(address, login, timeout, known);
         } catch (NodeException e) {
-            if (known && (e.kind() == NodeException.Kind.BROKEN || wantsOther(e))) {
+            if (known && (e.kind() == NodeException.Kind.BROKEN || suggestsOtherTlsMode(e))) {
                 // The server may now accept only unencrypted connections; the next attempt finds
                 // out.
                 encrypted.remove(address);
             }
-            if (known || !wantsOther(e)) {
+            if (known || !suggestsOtherTlsMode(e)) {
                 throw e;
             }
             return encrypted(address, login, timeout, e);
@@ -131,7 +131,7 @@ public final class PgDialer implements NodeDialer {
      * Returns whether a failure suggests switching TLS on or off: pg_hba.conf has no matching line,
      * or PgBouncer requires TLS.
      */
-    private static boolean wantsOther(NodeException e) {
+    private static boolean suggestsOtherTlsMode(NodeException e) {
         return "28000".equals(e.sqlState())
                 || String.valueOf(e.getMessage()).contains("SSL required");
     }
@@ -149,7 +149,7 @@ public final class PgDialer implements NodeDialer {
             taken = true;
             return new PgSession(address, connection);
         } catch (NodeException e) {
-            String flaw = attempt.tls().flaw();
+            String flaw = attempt.tls().certificateProblem();
             if (flaw == null) {
                 throw e;
             }
@@ -157,7 +157,7 @@ public final class PgDialer implements NodeDialer {
             throw new NodeException(NodeException.Kind.REJECTED, null, address + " " + flaw, e);
         } finally {
             if (!taken) {
-                unfinished.leave(wanted, attempt);
+                unfinished.park(wanted, attempt);
             }
         }
     }
@@ -222,7 +222,7 @@ public final class PgDialer implements NodeDialer {
             throws NodeException {
         InetAddress host =
                 await(address, HostResolver.shared().resolve(address.host()), timeout).getFirst();
-        return ServerAddress.literal(address.host())
+        return ServerAddress.isIpLiteral(address.host())
                 ? SocketAddress.inetSocketAddress(address.port(), address.host())
                 : SocketAddress.inetSocketAddress(new InetSocketAddress(host, address.port()));
     }

@@ -67,7 +67,7 @@ final class PgSession implements Session {
                 throw new NodeException(
                         NodeException.Kind.BROKEN, null, address + ": the session is closed");
             }
-            limit.begin();
+            limit.reset();
             List<CompletableFuture<RowSet<Row>>> sent = new ArrayList<>(statements.size());
             for (String sql : statements) {
                 sent.add(connection.query(sql).execute().toCompletionStage().toCompletableFuture());
@@ -158,7 +158,7 @@ final class PgSession implements Session {
     }
 
     @Override
-    public @Nullable Instant certifiedUntil() {
+    public @Nullable Instant certificateExpiry() {
         SSLSession tls = socket(connection).sslSession();
         try {
             return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate shown

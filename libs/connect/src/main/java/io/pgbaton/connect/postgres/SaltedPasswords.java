@@ -60,7 +60,7 @@ public final class SaltedPasswords extends Provider {
      * executable, which rejects a provider that was unknown at build time and would then have no
      * provider at all.
      */
-    public static synchronized void remember() {
+    public static synchronized void installCache() {
         if (System.getProperty("org.graalvm.nativeimage.imagecode") != null
                 || Security.getProvider(NAME) != null) {
             return;
@@ -94,7 +94,7 @@ public final class SaltedPasswords extends Provider {
         }
 
         SecretKey of(PBEKeySpec spec) throws InvalidKeySpecException {
-            ByteBuffer name = nameOf(spec);
+            ByteBuffer name = cacheKey(spec);
             synchronized (known) {
                 SecretKey found = known.get(name);
                 if (found != null) {
@@ -111,14 +111,14 @@ public final class SaltedPasswords extends Provider {
         }
 
         /** Returns the number of keys that had to be derived because they were not cached. */
-        long derived() {
+        long derivationCount() {
             synchronized (known) {
                 return derived;
             }
         }
 
         /** Returns the cache key, which is a digest of all inputs of the derivation. */
-        private static ByteBuffer nameOf(PBEKeySpec spec) throws InvalidKeySpecException {
+        private static ByteBuffer cacheKey(PBEKeySpec spec) throws InvalidKeySpecException {
             byte[] salt = spec.getSalt();
             if (salt == null) {
                 throw new InvalidKeySpecException("the key specification has no salt");

@@ -69,7 +69,7 @@ final class UnfinishedLogins {
      * Keeps a login whose caller has stopped waiting, until the next caller takes it or its time
      * runs out.
      */
-    void leave(Object key, Attempt attempt) {
+    void park(Object key, Attempt attempt) {
         if (attempt.answer().isCompletedExceptionally()) {
             return;
         }

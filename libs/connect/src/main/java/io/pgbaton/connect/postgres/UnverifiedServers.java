@@ -20,15 +20,15 @@ import java.util.List;
 /**
  * Connects to servers whose identity is not verified. An impostor at a failed node's address could
  * ask for the password in clear text. The password is not sent if that node previously used another
- * authentication method ({@link KnownLogins}). The Vert.x client has no setting for this, unlike
- * libpq with {@code require_auth}.
+ * authentication method ({@link AuthMethodHistory}). The Vert.x client has no setting for this,
+ * unlike libpq with {@code require_auth}.
  */
 final class UnverifiedServers extends PgConnectionFactory {
 
-    private final KnownLogins known;
+    private final AuthMethodHistory known;
     private final String server;
 
-    private UnverifiedServers(Vertx vertx, PgConnectOptions options, KnownLogins known) {
+    private UnverifiedServers(Vertx vertx, PgConnectOptions options, AuthMethodHistory known) {
         super((VertxInternal) vertx, () -> Future.succeededFuture(options));
         this.known = known;
         this.server = options.getUser() + "@" + options.getHost() + ":" + options.getPort();
@@ -38,7 +38,8 @@ final class UnverifiedServers extends PgConnectionFactory {
      * Connects like {@link PgConnection#connect(Vertx, PgConnectOptions)}, but checks each request
      * for a clear-text password.
      */
-    static Future<PgConnection> connect(Vertx vertx, PgConnectOptions options, KnownLogins known) {
+    static Future<PgConnection> connect(
+            Vertx vertx, PgConnectOptions options, AuthMethodHistory known) {
         return new UnverifiedServers(vertx, options, known)
                 .connect(vertx.getOrCreateContext())
                 .map(PgConnection.class::cast);
@@ -104,9 +105,9 @@ final class UnverifiedServers extends PgConnectionFactory {
             begun = true;
             int request = type == 'R' && length >= 9 ? in.getInt(in.readerIndex() + 5) : -1;
             if (request == MD5_PASSWORD || request == SASL) {
-                known.asksForProof(server);
+                known.recordChallengeResponse(server);
             }
-            if (request == CLEARTEXT_PASSWORD && !known.mayAskInClear(server)) {
+            if (request == CLEARTEXT_PASSWORD && !known.allowsCleartextPassword(server)) {
                 in.skipBytes(in.readableBytes());
                 context.fireExceptionCaught(
                         new PgException(

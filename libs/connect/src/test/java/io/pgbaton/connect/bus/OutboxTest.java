@@ -94,7 +94,7 @@ class OutboxTest {
     @Test
     void shouldHoldBackUnchangedObservationsUntilSomethingChanges() throws InterruptedException {
         // Given
-        outbox.addAtLeisure(observation("o1"), Duration.ofHours(1));
+        outbox.addDeferred(observation("o1"), Duration.ofHours(1));
 
         // When
         Outbox.Entry before = outbox.take(1);
@@ -108,8 +108,8 @@ class OutboxTest {
     @Test
     void shouldSendAllHeldEventsOnceOneHasWaitedLongEnough() throws InterruptedException {
         // Given
-        outbox.addAtLeisure(observation("o1"), Duration.ofMillis(1));
-        outbox.addAtLeisure(observation("o2"), Duration.ofHours(1));
+        outbox.addDeferred(observation("o1"), Duration.ofMillis(1));
+        outbox.addDeferred(observation("o2"), Duration.ofHours(1));
 
         // When
         Outbox.Entry first = outbox.take(10_000);
@@ -127,11 +127,11 @@ class OutboxTest {
         Envelope newer = observation("o1");
 
         // When
-        outbox.addAtLeisure(older, Duration.ofHours(1));
-        outbox.addAtLeisure(observation("o2"), Duration.ofHours(1));
-        outbox.addAtLeisure(newer, Duration.ofHours(1));
-        outbox.hurry();
-        outbox.addAtLeisure(observation("o1"), Duration.ofHours(1));
+        outbox.addDeferred(older, Duration.ofHours(1));
+        outbox.addDeferred(observation("o2"), Duration.ofHours(1));
+        outbox.addDeferred(newer, Duration.ofHours(1));
+        outbox.flushDeferred();
+        outbox.addDeferred(observation("o1"), Duration.ofHours(1));
 
         // Then
         assertThat(take().envelope().data().subject()).isEqualTo("o2");
@@ -142,12 +142,12 @@ class OutboxTest {
     @Test
     void shouldBeginANewWaitAfterAllWasSent() throws InterruptedException {
         // Given
-        outbox.addAtLeisure(observation("o1"), Duration.ofHours(1));
-        outbox.hurry();
+        outbox.addDeferred(observation("o1"), Duration.ofHours(1));
+        outbox.flushDeferred();
         Outbox.Entry sent = take();
 
         // When
-        outbox.addAtLeisure(observation("o2"), Duration.ofHours(1));
+        outbox.addDeferred(observation("o2"), Duration.ofHours(1));
 
         // Then
         assertThat(sent.envelope().data().subject()).isEqualTo("o1");
@@ -161,7 +161,7 @@ class OutboxTest {
         outbox.close();
 
         // When
-        outbox.addAtLeisure(observation("o1"), Duration.ofHours(1));
+        outbox.addDeferred(observation("o1"), Duration.ofHours(1));
 
         // Then
         assertThat(takeAll()).containsExactly("o1");

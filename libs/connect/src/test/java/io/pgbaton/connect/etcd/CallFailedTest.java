@@ -47,8 +47,8 @@ class CallFailedTest {
 
         // Then
         assertThat(failed.surelyNotApplied()).isEqualTo(surelyNotApplied);
-        assertThat(failed.definite()).isEqualTo(definite);
-        assertThat(failed.answered()).isEqualTo(answered);
+        assertThat(failed.isPermanent()).isEqualTo(definite);
+        assertThat(failed.cameFromEtcd()).isEqualTo(answered);
         assertThat(failed).hasMessageStartingWith("h:1: " + code);
     }
 }

@@ -23,7 +23,7 @@ class EndpointTest {
 
         // Then
         assertThat(endpoint).isEqualTo(new Endpoint(host, port, tls));
-        assertThat(endpoint.literal()).isEqualTo(literal);
+        assertThat(endpoint.hasNumericHost()).isEqualTo(literal);
     }
 
     @ParameterizedTest

@@ -33,10 +33,10 @@ class EtcdMembersTest {
     @Test
     void shouldStartWithTheMemberThatRespondedMostRecently() {
         // Given
-        members.ask("x", BUDGET, this::answer);
+        members.callHedged("x", BUDGET, this::answer);
 
         // When
-        members.ask("x", BUDGET, this::answer);
+        members.callHedged("x", BUDGET, this::answer);
 
         // Then
         assertThat(asked).hasSize(2);
@@ -47,7 +47,7 @@ class EtcdMembersTest {
     void shouldTryTheNextMemberWhenOneDoesNotRespond() {
         // When
         EtcdMember answered =
-                members.ask(
+                members.callHedged(
                         "x",
                         BUDGET,
                         member -> {
@@ -71,7 +71,7 @@ class EtcdMembersTest {
                 members(new EtcdTimings(never, never, never, never, never, never, never));
 
         // When
-        unhedged.ask("x", never, member -> asked.size() < 2 ? fail(member) : answer(member));
+        unhedged.callHedged("x", never, member -> asked.size() < 2 ? fail(member) : answer(member));
 
         // Then
         assertThat(asked).hasSize(3).doesNotHaveDuplicates();
@@ -80,7 +80,7 @@ class EtcdMembersTest {
 
     @Test
     void shouldRetryAllMembersUntilTheTimeBudgetIsSpent() {
-        assertThatThrownBy(() -> members.ask("get x", BUDGET, this::fail))
+        assertThatThrownBy(() -> members.callHedged("get x", BUDGET, this::fail))
                 .isInstanceOf(StoreUnavailable.class)
                 .hasMessageContaining("get x");
         assertThat(asked).hasSizeBetween(9, 60);
@@ -88,16 +88,16 @@ class EtcdMembersTest {
 
     @Test
     void shouldTryAPersistentlyFailingMemberLessOften() {
-        assertThat(members.pause(Duration.ZERO)).isEqualTo(timings.pause());
-        assertThat(members.pause(Duration.ofSeconds(1))).isEqualTo(Duration.ofMillis(50));
-        assertThat(members.pause(Duration.ofHours(1))).isEqualTo(Duration.ofMillis(200));
+        assertThat(members.retryDelay(Duration.ZERO)).isEqualTo(timings.pause());
+        assertThat(members.retryDelay(Duration.ofSeconds(1))).isEqualTo(Duration.ofMillis(50));
+        assertThat(members.retryDelay(Duration.ofHours(1))).isEqualTo(Duration.ofMillis(200));
     }
 
     @Test
     void shouldNotRetryARequestThatEtcdRefused() {
         assertThatThrownBy(
                         () ->
-                                members.ask(
+                                members.callHedged(
                                         "x",
                                         BUDGET,
                                         member -> refused(Status.INVALID_ARGUMENT, "bad", true)))
@@ -112,7 +112,7 @@ class EtcdMembersTest {
         // Then
         assertThatThrownBy(
                         () ->
-                                members.once(
+                                members.callAtMostOnce(
                                         "commit",
                                         member -> {
                                             sent.incrementAndGet();
@@ -127,7 +127,8 @@ class EtcdMembersTest {
     void shouldSendATransactionToTheNextWhenItSurelyWasNotApplied() {
         // When
         EtcdMember answered =
-                members.once("commit", member -> asked.size() < 2 ? fail(member) : answer(member));
+                members.callAtMostOnce(
+                        "commit", member -> asked.size() < 2 ? fail(member) : answer(member));
 
         // Then
         assertThat(asked).hasSize(3).last().isSameAs(answered);

@@ -12,8 +12,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Versioned;
 import java.time.Instant;
 import java.util.List;
@@ -30,10 +30,10 @@ class EtcdRequestsTest {
     @Test
     void shouldGuardByTheFenceAndEachKeysRevision() {
         // Given
-        Fence fence = new Fence(Key.decider("orders"), 42);
+        LeaderGuard fence = new LeaderGuard(Key.decider("orders"), 42);
         List<Change<?>> changes =
                 List.of(
-                        Change.create(Key.suspicion("orders"), SUSPICION).leased(7),
+                        Change.create(Key.suspicion("orders"), SUSPICION).withLease(7),
                         Change.delete(Key.hold("orders"), new Versioned<>(HOLD, 5, 9)));
 
         // When

@@ -56,7 +56,7 @@ class EtcdWatchTest {
 
         // Then
         await().untilAsserted(() -> assertThat(revisions()).containsExactly(10L, 11L, 12L, 13L));
-        assertThat(watch.next()).isEqualTo(14);
+        assertThat(watch.nextRevision()).isEqualTo(14);
     }
 
     @Test
@@ -73,7 +73,8 @@ class EtcdWatchTest {
     @Test
     void shouldContinueAfterCompactionAndReportIt() {
         // When
-        watch.received(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
+        watch.enqueueResponse(
+                WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
         receive(put("/p/a", 15));
         receive(put("/p/a", 20));
 
@@ -86,7 +87,8 @@ class EtcdWatchTest {
     void shouldNotRestartIfAnotherMemberDeliveredTheCompactedRevisions() {
         // When
         receive(put("/p/a", 25));
-        watch.received(WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
+        watch.enqueueResponse(
+                WatchResponse.newBuilder().setCanceled(true).setCompactRevision(20).build());
         receive(put("/p/a", 26));
 
         // Then
@@ -97,19 +99,19 @@ class EtcdWatchTest {
     @Test
     void shouldRememberProgressOnAQuietPrefix() {
         // When
-        watch.received(
+        watch.enqueueResponse(
                 WatchResponse.newBuilder()
                         .setHeader(ResponseHeader.newBuilder().setRevision(500))
                         .build());
 
         // Then
-        await().untilAsserted(() -> assertThat(watch.next()).isEqualTo(501));
+        await().untilAsserted(() -> assertThat(watch.nextRevision()).isEqualTo(501));
     }
 
     @Test
     void shouldNotTreatTheWatchCreationResponseAsProgress() {
         // When
-        watch.received(
+        watch.enqueueResponse(
                 WatchResponse.newBuilder()
                         .setCreated(true)
                         .setHeader(ResponseHeader.newBuilder().setRevision(500))
@@ -130,7 +132,7 @@ class EtcdWatchTest {
         receive(put("/p/a", 12));
 
         // When
-        watch.received(
+        watch.enqueueResponse(
                 WatchResponse.newBuilder()
                         .setCreated(true)
                         .setHeader(ResponseHeader.newBuilder().setRevision(3))
@@ -138,7 +140,7 @@ class EtcdWatchTest {
 
         // Then
         await().untilAsserted(() -> assertThat(resets).hasValue(1));
-        assertThat(watch.next()).isEqualTo(13);
+        assertThat(watch.nextRevision()).isEqualTo(13);
     }
 
     private List<Long> revisions() {
@@ -146,7 +148,7 @@ class EtcdWatchTest {
     }
 
     private void receive(Event... events) {
-        watch.received(WatchResponse.newBuilder().addAllEvents(List.of(events)).build());
+        watch.enqueueResponse(WatchResponse.newBuilder().addAllEvents(List.of(events)).build());
     }
 
     private static Event put(String key, long revision) {

@@ -70,7 +70,7 @@ class BoundedHttpTest {
                 });
         server.start();
         ServerAddress address =
-                ServerAddress.http("127.0.0.1:" + server.getAddress().getPort()).at("/");
+                ServerAddress.parseHttp("127.0.0.1:" + server.getAddress().getPort()).withPath("/");
 
         // When
         int status = http.send(address, UnaryOperator.identity(), LONG).join().statusCode();
@@ -84,7 +84,7 @@ class BoundedHttpTest {
         return catchThrowable(
                 () ->
                         http.send(
-                                        ServerAddress.http(address).at("/"),
+                                        ServerAddress.parseHttp(address).withPath("/"),
                                         UnaryOperator.identity(),
                                         timeout)
                                 .get());

@@ -8,6 +8,6 @@ class AddressesTest {
 
     @Test
     void shouldRecognizeAnAddressInEachNotation() {
-        assertThat(new Addresses().meet("fd00::1", "fd00:0:0::1")).isTrue();
+        assertThat(new Addresses().sameHost("fd00::1", "fd00:0:0::1")).isTrue();
     }
 }

@@ -22,7 +22,7 @@ class ControlSessionPromiseTest {
         fixture.promised = ScriptedSession.rows(higher);
 
         // When, Then
-        assertThatExceptionOfType(PromiseForbids.class)
+        assertThatExceptionOfType(HigherPromiseException.class)
                 .isThrownBy(fixture::open)
                 .withMessage(
                         "pg2 has a promise to a newer epoch or decider: "
@@ -39,7 +39,7 @@ class ControlSessionPromiseTest {
         fixture.promised = ScriptedSession.rows("6_1");
 
         // When, Then
-        assertThatExceptionOfType(PromiseForbids.class).isThrownBy(fixture::open);
+        assertThatExceptionOfType(HigherPromiseException.class).isThrownBy(fixture::open);
         assertThat(fixture.steps()).containsExactly("dial", "promise");
     }
 
@@ -50,7 +50,7 @@ class ControlSessionPromiseTest {
         fixture.raisedLater = true;
 
         // When, Then
-        assertThatExceptionOfType(PromiseForbids.class).isThrownBy(fixture::open);
+        assertThatExceptionOfType(HigherPromiseException.class).isThrownBy(fixture::open);
         assertThat(fixture.steps()).containsExactly("dial", "promise", "lock", "promise");
         assertThat(fixture.session.isOpen()).isFalse();
     }

@@ -33,8 +33,8 @@ class ControlSessionTest {
                         "promise");
         assertThat(control.isOpen()).isTrue();
         assertThat(control.address()).isEqualTo(ControlSessionFixture.PG2);
-        assertThat(control.mine()).isEqualTo(ControlSessionFixture.MINE);
-        assertThat(control.step()).isEqualTo(Duration.ofMillis(800));
+        assertThat(control.ownPromise()).isEqualTo(ControlSessionFixture.MINE);
+        assertThat(control.statementTimeout()).isEqualTo(Duration.ofMillis(800));
     }
 
     @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
@@ -28,7 +28,7 @@ class IdentifyingDialerTest {
     private static final Duration STEP = Duration.ofSeconds(1);
     private static final ClusterSpec SPEC = ClusterFiles.orders("pg%d", "pg%d.example", "");
     private static final NodeAddress PG2 = SPEC.nodeOrThrow("pg2").address();
-    private static final Login LOGIN = Login.look(SPEC.credentials().control(), "postgres");
+    private static final Login LOGIN = Login.readOnly(SPEC.credentials().control(), "postgres");
 
     private final List<Session> opened = new ArrayList<>();
     private final List<String> changed = new ArrayList<>();
@@ -99,8 +99,7 @@ class IdentifyingDialerTest {
                         Map.of(
                                 "pg2",
                                 new NodeIdentity("pg2.example", 5432, server, "", Instant.EPOCH)));
-        DurabilityRule rule =
-                new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2")), 1);
+        QuorumRule rule = new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2")), 1);
         return new KnownServers(
                 SPEC,
                 identities,

@@ -58,7 +58,7 @@ class KnownBackendsTest {
                 known(backend(5, "10.0.0.3"), backend(2, "10.0.0.1"), backend(7, "10.0.0.2"));
 
         // Then
-        assertThat(known.remarks()).isEmpty();
+        assertThat(known.problems()).isEmpty();
     }
 
     @Test
@@ -68,7 +68,7 @@ class KnownBackendsTest {
                 known(backend(1, "10.0.0.1"), backend(2, "db1.example"), backend(3, "10.0.0.9"));
 
         // Then
-        assertThat(known.remarks())
+        assertThat(known.problems())
                 .satisfiesExactly(
                         twice -> assertThat(twice).contains("1 and 2 all point to pg1"),
                         second -> assertThat(second).contains("no backend db2.example:5432 (pg2)"),

@@ -76,9 +76,9 @@ class PcpTest {
                 checks("down", "standby", "2026-12-22 12:00:00", ""));
 
         // When
-        Map<Integer, Departure> departures;
+        Map<Integer, DetachInfo> departures;
         try (Pcp pcp = Pcp.open(server.address(), user, TIME)) {
-            departures = pcp.departures(List.of(1, 2, 4), false);
+            departures = pcp.detachments(List.of(1, 2, 4), false);
         }
 
         // Then
@@ -87,9 +87,9 @@ class PcpTest {
         assertThat(departures)
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of(
-                                2, new Departure(at, at.minusSeconds(1), led, false),
+                                2, new DetachInfo(at, at.minusSeconds(1), led, false),
                                 4,
-                                        new Departure(
+                                        new DetachInfo(
                                                 at.withHour(12).withMinute(0).withSecond(0),
                                                 null,
                                                 led,
@@ -103,7 +103,7 @@ class PcpTest {
 
         // When
         try (Pcp pcp = Pcp.open(server.address(), user, TIME)) {
-            pcp.lead(1);
+            pcp.setPrimary(1);
             pcp.attach(2);
         }
 
@@ -115,8 +115,8 @@ class PcpTest {
 
     @ParameterizedTest
     @CsvSource({"STANDBY, LEADER, true", "LEADER, STANDBY, false", "JOINING, STANDBY, false"})
-    void shouldDetermineFromPgpoolsOwnStateWhetherItFollowsAnother(String own, String other, boolean expected)
-            throws Exception {
+    void shouldDetermineFromPgpoolsOwnStateWhetherItFollowsAnother(
+            String own, String other, boolean expected) throws Exception {
         // Given
         String members =
                 """
@@ -127,7 +127,7 @@ class PcpTest {
         // When
         boolean follows;
         try (Pcp pcp = Pcp.open(server.address(), user, TIME)) {
-            follows = pcp.follows();
+            follows = pcp.isWatchdogStandby();
         }
 
         // Then

@@ -34,7 +34,7 @@ class PgpoolSettingsTest {
                 .containsExactly(
                         new Backend(0, "10.0.0.1", 5432, "", true),
                         new Backend(1, "10.0.0.2", 5433, "", false));
-        assertThat(settings.obstacle()).isEmpty();
+        assertThat(settings.unmanageableReason()).isEmpty();
         assertThat(settings.advice()).isEmpty();
     }
 
@@ -67,7 +67,7 @@ class PgpoolSettingsTest {
         "backend_flag0, ALWAYS_PRIMARY|ALLOW_TO_FAILOVER, remove ALWAYS_PRIMARY from backend_flag0"
     })
     void shouldNotBeManagedIfThatWouldBeHarmful(String name, String value, String cure) {
-        assertThat(with(name, value).obstacle().orElseThrow()).contains(cure);
+        assertThat(with(name, value).unmanageableReason().orElseThrow()).contains(cure);
     }
 
     /**
@@ -76,7 +76,10 @@ class PgpoolSettingsTest {
      */
     @Test
     void shouldNotAskAnOldVersionForSettingsThatItDoesNotKnow() {
-        assertThat(new PgpoolSettings(Map.of("master_slave_mode", "1")).obstacle().orElseThrow())
+        assertThat(
+                        new PgpoolSettings(Map.of("master_slave_mode", "1"))
+                                .unmanageableReason()
+                                .orElseThrow())
                 .contains("upgrade it");
     }
 
@@ -96,9 +99,9 @@ class PgpoolSettingsTest {
     @Test
     void shouldExpectDetachesWithoutAFailedCheckIfTheWatchdogIsOn() {
         assertThat(with("use_watchdog", "1").watchdog()).isTrue();
-        assertThat(with("use_watchdog", "1").rash()).isTrue();
+        assertThat(with("use_watchdog", "1").detachesWithoutHealthCheck()).isTrue();
         assertThat(with("use_watchdog", "0").watchdog()).isFalse();
-        assertThat(with("use_watchdog", "0").rash()).isFalse();
+        assertThat(with("use_watchdog", "0").detachesWithoutHealthCheck()).isFalse();
     }
 
     private static PgpoolSettings with(String name, String value) {

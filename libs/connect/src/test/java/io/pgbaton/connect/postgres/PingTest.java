@@ -29,7 +29,7 @@ class PingTest {
     private static final byte[] REQUEST = {0, 0, 0, 8, 4, (byte) 0xd2, 0x16, 0x30};
 
     private static final Login NEVER_USED =
-            Login.look(new Role("pgbaton", Path.of("/nowhere")), "postgres");
+            Login.readOnly(new Role("pgbaton", Path.of("/nowhere")), "postgres");
 
     private final Vertx vertx = Vertx.vertx();
     private ServerSocket server;

@@ -33,7 +33,7 @@ class SaltedPasswordsTest {
         assertThat(first.getEncoded())
                 .isEqualTo(jdk.generateSecret(spec("secret", "salt", 4096)).getEncoded())
                 .isEqualTo(second.getEncoded());
-        assertThat(derivation.derived()).isEqualTo(1);
+        assertThat(derivation.derivationCount()).isEqualTo(1);
     }
 
     @Test
@@ -46,7 +46,7 @@ class SaltedPasswordsTest {
         assertThat(derivation.of(spec("other", "salt", 4096)).getEncoded()).isNotEqualTo(key);
         assertThat(derivation.of(spec("secret", "pepper", 4096)).getEncoded()).isNotEqualTo(key);
         assertThat(derivation.of(spec("secret", "salt", 4097)).getEncoded()).isNotEqualTo(key);
-        assertThat(derivation.derived()).isEqualTo(5);
+        assertThat(derivation.derivationCount()).isEqualTo(5);
     }
 
     @Test
@@ -61,14 +61,14 @@ class SaltedPasswordsTest {
         derivation.of(spec("secret", "first", 1));
 
         // Then
-        assertThat(derivation.derived()).isEqualTo(258);
+        assertThat(derivation.derivationCount()).isEqualTo(258);
     }
 
     @Test
     void shouldTakePrecedenceOverTheJdkProviderOnceInstalled() throws GeneralSecurityException {
         // When
-        SaltedPasswords.remember();
-        SaltedPasswords.remember();
+        SaltedPasswords.installCache();
+        SaltedPasswords.installCache();
 
         // Then
         SecretKeyFactory found = SecretKeyFactory.getInstance(ALGORITHM);

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.adoption;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.util.List;
 import java.util.Map;
 
@@ -13,8 +13,7 @@ public sealed interface AdoptionPlan {
      * @param rule the quorum rule of the epoch that the adoption begins
      * @param changes one line for each change, in the order in which the changes would be made
      */
-    record Feasible(DurabilityRule rule, int timeline, List<String> changes)
-            implements AdoptionPlan {}
+    record Feasible(QuorumRule rule, int timeline, List<String> changes) implements AdoptionPlan {}
 
     /**
      * The cluster cannot be adopted, and nothing is changed.

@@ -1,8 +1,8 @@
 package io.pgbaton.operations.adoption;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -38,7 +38,8 @@ public final class AdoptionPlanner {
             ClusterSpec spec, Map<String, NodeFacts> facts, Map<String, String> unreachable) {
         SortedMap<String, String> against = new TreeMap<>(unreachable);
         facts.values()
-                .forEach(f -> ofAnotherLife(spec, f).ifPresent(o -> against.put(f.node(), o)));
+                .forEach(
+                        f -> laterEpochObjection(spec, f).ifPresent(o -> against.put(f.node(), o)));
         // A cluster with a promise was adopted before. Refusing it would leave it without failover.
         if (facts.values().stream().allMatch(f -> f.promised().equals(Promise.NONE))) {
             facts.values()
@@ -64,7 +65,7 @@ public final class AdoptionPlanner {
      * Returns an objection if the node has promised an epoch after the first, which means that etcd
      * has lost data.
      */
-    private static Optional<String> ofAnotherLife(ClusterSpec spec, NodeFacts f) {
+    private static Optional<String> laterEpochObjection(ClusterSpec spec, NodeFacts f) {
         return f.promised().epoch().compareTo(Epoch.FIRST) <= 0
                 ? Optional.empty()
                 : Optional.of(
@@ -106,7 +107,7 @@ public final class AdoptionPlanner {
         String endpoint = spec.nodeOrThrow(primary.node()).endpoint();
         for (NodeFacts f : facts.values()) {
             boolean compared = f.upstream() == null && epoch.compareTo(Epoch.FIRST) > 0;
-            if (f.inRecovery() && !compared && !follows(f, primary, spec)) {
+            if (f.inRecovery() && !compared && !streamsFromPrimary(f, primary, spec)) {
                 against.putIfAbsent(
                         f.node(),
                         "streams from "
@@ -130,7 +131,8 @@ public final class AdoptionPlanner {
      * for the primary than the cluster file does. If that address belongs to no declared node, the
      * primary's list of connected standbys decides.
      */
-    private static boolean follows(NodeFacts standby, NodeFacts primary, ClusterSpec spec) {
+    private static boolean streamsFromPrimary(
+            NodeFacts standby, NodeFacts primary, ClusterSpec spec) {
         String upstream = standby.upstream();
         if (upstream == null) {
             return false;
@@ -176,7 +178,7 @@ public final class AdoptionPlanner {
                     Map.of(primary.node(), "has no promotable standby"));
         }
         int n = Math.min(spec.durability().synchronousStandbys(), voters.size());
-        DurabilityRule rule = new DurabilityRule(epoch, primary.node(), voters, n);
+        QuorumRule rule = new QuorumRule(epoch, primary.node(), voters, n);
         List<String> changes = new ArrayList<>();
         changes.add(
                 primary.node()
@@ -192,7 +194,7 @@ public final class AdoptionPlanner {
                             + ": promise epoch "
                             + epoch
                             + "; synchronous_standby_names = "
-                            + StandbyNames.NONE
+                            + StandbyNames.UNSATISFIABLE
                             + "; primary_slot_name = "
                             + SlotNames.of(epoch, voter)
                             + "; primary_conninfo to "
@@ -201,7 +203,7 @@ public final class AdoptionPlanner {
                             + voter
                             + " (the receiver reconnects, no restart)");
         }
-        changes.add(primary.node() + ": synchronous_standby_names = " + rule.names());
+        changes.add(primary.node() + ": synchronous_standby_names = " + rule.standbyNames());
         changes.add(
                 primary.node()
                         + ": write the marker of epoch "

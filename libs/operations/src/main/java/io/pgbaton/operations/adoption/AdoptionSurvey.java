@@ -38,11 +38,11 @@ public final class AdoptionSurvey {
      *
      * @param known the highest epoch recorded in etcd
      */
-    public static AdoptionPlan above(
+    public static AdoptionPlan surveyAboveEpoch(
             Epoch known, ClusterSpec spec, NodeDialer dialer, Duration timeout) {
         NodeRecordsReader reader = new NodeRecordsReader(dialer, timeout);
         Found<NodeRecords> all = of(spec, node -> reader.read(spec, node));
-        return LostEpochs.plan(spec, all.nodes(), all.unreachable(), known);
+        return EtcdLossPlanner.plan(spec, all.nodes(), all.unreachable(), known);
     }
 
     private static <T> Found<T> of(ClusterSpec spec, Reader<T> reader) {

@@ -116,7 +116,7 @@ public final class Grants {
     /**
      * Returns the recommended grants that the first release's {@code grants.sql} did not include.
      */
-    public static List<Grant> further(ClusterSpec.Credentials credentials) {
+    public static List<Grant> addedSinceFirstRelease(ClusterSpec.Credentials credentials) {
         return all(credentials).stream().filter(Grants::isFurther).toList();
     }
 
@@ -203,7 +203,7 @@ public final class Grants {
      * Returns how many {@link Form}s match a statement. A statement that grants something must
      * match exactly one.
      */
-    static long forms(String statement) {
+    static long countMatchingForms(String statement) {
         return Arrays.stream(Form.values())
                 .filter(form -> form.pattern.matcher(statement).matches())
                 .count();

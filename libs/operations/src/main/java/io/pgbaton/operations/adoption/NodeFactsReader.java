@@ -54,7 +54,7 @@ public final class NodeFactsReader {
     /** Reads one node with the control role. */
     public NodeFacts read(ClusterSpec spec, ClusterSpec.Node node) throws NodeException {
         ClusterSpec.Role control = spec.credentials().control();
-        Login login = Login.look(control, ControlSession.DATABASE);
+        Login login = Login.readOnly(control, ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, timeout)) {
             List<Grants.Grant> grants = Grants.of(spec.credentials());
             Rows facts = session.query(query(grants), timeout);

@@ -37,7 +37,7 @@ final class NodeRecordsReader {
     NodeRecords read(ClusterSpec spec, ClusterSpec.Node node) throws NodeException {
         NodeFacts facts = new NodeFactsReader(dialer, timeout).read(spec, node);
         ClusterSpec.Role control = spec.credentials().control();
-        Login login = Login.look(control, ControlSession.DATABASE);
+        Login login = Login.readOnly(control, ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, timeout)) {
             Rows rows = session.query(RECORDS, timeout);
             String names = String.valueOf(rows.get(0, "names"));

@@ -1,9 +1,9 @@
 package io.pgbaton.operations.alerts;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.Fence;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
@@ -37,27 +37,27 @@ public final class AlertBoard implements AutoCloseable {
 
     private final Store store;
     private final String cluster;
-    private final @Nullable Fence fence;
+    private final @Nullable LeaderGuard fence;
     private final Consumer<Event> news;
 
-    private final Map<Key<StandingAlert>, Wish> wishes = new LinkedHashMap<>();
-    private final Map<String, Versioned<StandingAlert>> known = new HashMap<>();
+    private final Map<Key<FiringAlert>, DesiredState> wishes = new LinkedHashMap<>();
+    private final Map<String, Versioned<FiringAlert>> known = new HashMap<>();
     private boolean loaded;
     private boolean busy;
     private boolean closed;
 
     /** The desired state of an alert, waiting to be written to etcd. */
-    private sealed interface Wish {
+    private sealed interface DesiredState {
 
         /** The alert is firing, with the given details. */
-        record Open(AlertOpened alert) implements Wish {}
+        record Open(AlertOpened alert) implements DesiredState {}
 
         /**
          * The alert is not firing.
          *
          * @param told whether to publish the resolution even if etcd has no record of the alert
          */
-        record Closed(AlertResolved alert, boolean told) implements Wish {}
+        record Closed(AlertResolved alert, boolean told) implements DesiredState {}
     }
 
     /**
@@ -66,7 +66,8 @@ public final class AlertBoard implements AutoCloseable {
      * @param fence the decider's guard on etcd writes; null if the caller has none
      * @param news the consumer of the events for opened and resolved alerts
      */
-    public AlertBoard(Store store, String cluster, @Nullable Fence fence, Consumer<Event> news) {
+    public AlertBoard(
+            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> news) {
         this.store = store;
         this.cluster = cluster;
         this.fence = fence;
@@ -77,33 +78,33 @@ public final class AlertBoard implements AutoCloseable {
      * Marks an alert as firing. A change to only its text is stored, but publishes no new event.
      */
     public void open(AlertOpened alert) {
-        wish(key(alert.subject(), alert.alert()), new Wish.Open(alert));
+        wish(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
     }
 
     /** Resolves an alert that the caller knows was firing, and always publishes the resolution. */
     public void resolve(AlertResolved alert) {
-        wish(key(alert.subject(), alert.alert()), new Wish.Closed(alert, true));
+        wish(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
     }
 
     /** Marks an alert as not firing. Publishes a resolution only if the alert is stored in etcd. */
     public void clear(String subject, String alert, Instant at) {
         wish(
                 key(subject, alert),
-                new Wish.Closed(new AlertResolved(cluster, subject, alert, at), false));
+                new DesiredState.Closed(new AlertResolved(cluster, subject, alert, at), false));
     }
 
-    private Key<StandingAlert> key(String subject, String alert) {
+    private Key<FiringAlert> key(String subject, String alert) {
         return Key.alert(cluster, alert, subject);
     }
 
-    private synchronized void wish(Key<StandingAlert> key, Wish wish) {
+    private synchronized void wish(Key<FiringAlert> key, DesiredState wish) {
         if (closed || (loaded && !wishes.containsKey(key) && holds(key, wish))) {
             return;
         }
         // A clear() must not replace a pending resolve(), whose event is always published.
-        if (!(wish instanceof Wish.Closed(var alert, boolean told)
+        if (!(wish instanceof DesiredState.Closed(var alert, boolean told)
                 && !told
-                && wishes.get(key) instanceof Wish.Closed)) {
+                && wishes.get(key) instanceof DesiredState.Closed)) {
             wishes.remove(key);
             wishes.put(key, wish);
         }
@@ -113,20 +114,20 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private boolean holds(Key<StandingAlert> key, Wish wish) {
-        Versioned<StandingAlert> stands = known.get(key.path());
+    private boolean holds(Key<FiringAlert> key, DesiredState wish) {
+        Versioned<FiringAlert> stands = known.get(key.path());
         return switch (wish) {
-            case Wish.Open(AlertOpened alert) ->
+            case DesiredState.Open(AlertOpened alert) ->
                     stands != null
                             && stands.value().equals(standing(alert, stands.value().since()));
-            case Wish.Closed(AlertResolved alert, boolean told) -> stands == null && !told;
+            case DesiredState.Closed(AlertResolved alert, boolean told) -> stands == null && !told;
         };
     }
 
     private void work() {
         for (var next = next(); next != null; next = next()) {
             try {
-                if (!serve(next.getKey(), next.getValue())) {
+                if (!writeDesiredState(next.getKey(), next.getValue())) {
                     LockSupport.parkNanos(RETRY.toNanos());
                 }
             } catch (StoreUnavailable e) {
@@ -142,7 +143,7 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private synchronized Map.@Nullable Entry<Key<StandingAlert>, Wish> next() {
+    private synchronized Map.@Nullable Entry<Key<FiringAlert>, DesiredState> next() {
         if (closed || wishes.isEmpty()) {
             busy = false;
             return null;
@@ -151,7 +152,7 @@ public final class AlertBoard implements AutoCloseable {
         return Map.entry(first.getKey(), first.getValue());
     }
 
-    private synchronized void done(Key<StandingAlert> key, Wish wish) {
+    private synchronized void done(Key<FiringAlert> key, DesiredState wish) {
         wishes.remove(key, wish);
     }
 
@@ -162,22 +163,22 @@ public final class AlertBoard implements AutoCloseable {
     /**
      * Writes the desired state to etcd. Returns false if the write conflicted with another writer.
      */
-    private boolean serve(Key<StandingAlert> key, Wish wish) {
+    private boolean writeDesiredState(Key<FiringAlert> key, DesiredState wish) {
         load();
-        Versioned<StandingAlert> stands;
+        Versioned<FiringAlert> stands;
         synchronized (this) {
             stands = known.get(key.path());
         }
         return switch (wish) {
-            case Wish.Open open -> write(key, open, stands);
-            case Wish.Closed over -> delete(key, over, stands);
+            case DesiredState.Open open -> write(key, open, stands);
+            case DesiredState.Closed over -> delete(key, over, stands);
         };
     }
 
     private boolean write(
-            Key<StandingAlert> key, Wish.Open open, @Nullable Versioned<StandingAlert> stands) {
+            Key<FiringAlert> key, DesiredState.Open open, @Nullable Versioned<FiringAlert> stands) {
         AlertOpened alert = open.alert();
-        StandingAlert next = standing(alert, stands == null ? alert.at() : stands.value().since());
+        FiringAlert next = standing(alert, stands == null ? alert.at() : stands.value().since());
         if (!commit(Change.put(key, Optional.ofNullable(stands), next))) {
             return false;
         }
@@ -189,7 +190,9 @@ public final class AlertBoard implements AutoCloseable {
     }
 
     private boolean delete(
-            Key<StandingAlert> key, Wish.Closed over, @Nullable Versioned<StandingAlert> stands) {
+            Key<FiringAlert> key,
+            DesiredState.Closed over,
+            @Nullable Versioned<FiringAlert> stands) {
         if (stands != null && !commit(Change.delete(key, stands))) {
             return false;
         }
@@ -200,10 +203,10 @@ public final class AlertBoard implements AutoCloseable {
         return true;
     }
 
-    private boolean commit(Change<StandingAlert> change) {
+    private boolean commit(Change<FiringAlert> change) {
         var revision = store.commit(fence, List.of(change));
         synchronized (this) {
-            StandingAlert value = change.value();
+            FiringAlert value = change.value();
             if (revision.isEmpty()) {
                 loaded = false;
             } else if (value == null) {
@@ -225,14 +228,13 @@ public final class AlertBoard implements AutoCloseable {
         Store.Snapshot snapshot = store.list(Key.alertsPrefix(cluster));
         synchronized (this) {
             known.clear();
-            snapshot.entries()
-                    .forEach(e -> known.put(e.path(), store.read(e, StandingAlert.class)));
+            snapshot.entries().forEach(e -> known.put(e.path(), store.read(e, FiringAlert.class)));
             loaded = true;
         }
     }
 
-    private static StandingAlert standing(AlertOpened alert, Instant since) {
-        return new StandingAlert(
+    private static FiringAlert standing(AlertOpened alert, Instant since) {
+        return new FiringAlert(
                 alert.subject(),
                 alert.alert(),
                 alert.severity(),

@@ -85,7 +85,7 @@ record AccessCheck(ClusterSpec before, ClusterSpec next, NodeAddress primary) {
         return dialer ->
                 dialer.connect(
                                 primary,
-                                Login.look(role, ControlSession.DATABASE),
+                                Login.readOnly(role, ControlSession.DATABASE),
                                 ServerCheck.TIMEOUT)
                         .close();
     }
@@ -94,7 +94,7 @@ record AccessCheck(ClusterSpec before, ClusterSpec next, NodeAddress primary) {
         return dialer ->
                 dialer.ping(
                         new NodeAddress(pool.name(), pool.host(), pool.port()),
-                        Login.look(next.credentials().monitor(), ControlSession.DATABASE),
+                        Login.readOnly(next.credentials().monitor(), ControlSession.DATABASE),
                         ServerCheck.TIMEOUT);
     }
 

@@ -18,7 +18,9 @@ final class AddressChanges {
     /** Returns one line for each node that would take over another node's address. */
     static List<String> objections(ClusterSpec before, ClusterSpec next) {
         Map<String, String> owners = new HashMap<>();
-        before.nodes().forEach(node -> owners.put(Hosts.key(node.endpoint()), node.name()));
+        before.nodes()
+                .forEach(
+                        node -> owners.put(Hosts.normalizedEndpoint(node.endpoint()), node.name()));
         return next.nodes().stream()
                 .filter(node -> taken(owners, node, next))
                 .map(
@@ -27,14 +29,16 @@ final class AddressChanges {
                                                 .formatted(
                                                         node.name(),
                                                         node.endpoint(),
-                                                        owners.get(Hosts.key(node.endpoint())))
+                                                        owners.get(
+                                                                Hosts.normalizedEndpoint(
+                                                                        node.endpoint())))
                                         + " apply the file after each move")
                 .toList();
     }
 
     private static boolean taken(
             Map<String, String> owners, ClusterSpec.Node node, ClusterSpec next) {
-        String owner = owners.get(Hosts.key(node.endpoint()));
+        String owner = owners.get(Hosts.normalizedEndpoint(node.endpoint()));
         return owner != null && !owner.equals(node.name()) && next.node(owner).isPresent();
     }
 }

@@ -45,9 +45,9 @@ final class Admission {
                         "cluster "
                                 + next.name()
                                 + " was not stored, because it conflicts with other clusters:",
-                        OtherClusters.objections(next, others(next.name())));
+                        OtherClusters.objections(next, otherSpecs(next.name())));
         if (refused.isEmpty()) {
-            refused = engineChange(next, keys);
+            refused = checkEngineChange(next, keys);
         }
         if (refused.isEmpty() && topology != null && before != null) {
             refused =
@@ -57,7 +57,7 @@ final class Admission {
                                     + " is left as it is, because the file's changes to the sites are not allowed:",
                             SiteChanges.objections(before, next, topology, busy(keys)));
         }
-        if (refused.isEmpty() && topology != null && !findsNodes(next, before)) {
+        if (refused.isEmpty() && topology != null && !engineDiscoversNodes(next, before)) {
             refused =
                     refused(
                             "cluster "
@@ -80,9 +80,9 @@ final class Admission {
      * Refuses a change of engine after adoption, because neither engine takes over the other's
      * standbys, slots and synchronous replication.
      */
-    private static Optional<Refused> engineChange(ClusterSpec next, ClusterSnapshot keys) {
-        return keys.declared()
-                .readable()
+    private static Optional<Refused> checkEngineChange(ClusterSpec next, ClusterSnapshot keys) {
+        return keys.declaredFile()
+                .readIfParsable()
                 .filter(
                         before ->
                                 before.engine() != next.engine()
@@ -102,10 +102,10 @@ final class Admission {
                         .filter(journal -> !journal.value().phase().terminal())
                         .isPresent()
                 || keys.get(Key.restoration(cluster))
-                        .filter(order -> !order.value().over())
+                        .filter(order -> !order.value().hasEnded())
                         .isPresent()
                 || keys.get(Key.majorUpgrade(cluster))
-                        .filter(order -> !order.value().over())
+                        .filter(order -> !order.value().hasEnded())
                         .isPresent();
     }
 
@@ -119,15 +119,15 @@ final class Admission {
      * Returns whether the engine is unchanged and discovers the nodes itself, so that neither file
      * lists them.
      */
-    private static boolean findsNodes(ClusterSpec next, @Nullable ClusterSpec before) {
-        return next.engine().findsNodes() && before != null && before.engine() == next.engine();
+    private static boolean engineDiscoversNodes(ClusterSpec next, @Nullable ClusterSpec before) {
+        return next.engine().discoversNodes() && before != null && before.engine() == next.engine();
     }
 
     /**
      * Returns a warning if too few of the spec's vantages have a running health-monitor to form a
      * majority.
      */
-    Optional<String> unwatched(ClusterSpec spec) {
+    Optional<String> missingMonitorsWarning(ClusterSpec spec) {
         List<String> named = spec.failover().vantages();
         List<String> watched = new ArrayList<>(named);
         String prefix = Key.monitorsPrefix();
@@ -155,7 +155,7 @@ final class Admission {
     }
 
     /** Returns the specs of all other clusters, skipping any that cannot be parsed. */
-    private List<ClusterSpec> others(String cluster) {
+    private List<ClusterSpec> otherSpecs(String cluster) {
         TreeSet<String> names = new TreeSet<>();
         for (Store.RawEntry entry : store.list(Key.clustersPrefix()).entries()) {
             names.add(entry.path().substring(Key.clustersPrefix().length()).split("/", 2)[0]);
@@ -163,7 +163,7 @@ final class Admission {
         names.remove(cluster);
         List<ClusterSpec> others = new ArrayList<>();
         for (String name : names) {
-            DeclaredFile.of(store, name).readable().ifPresent(others::add);
+            DeclaredFile.of(store, name).readIfParsable().ifPresent(others::add);
         }
         return others;
     }

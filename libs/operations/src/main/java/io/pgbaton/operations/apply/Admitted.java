@@ -35,7 +35,7 @@ public final class Admitted implements Checked {
         this.file = file;
         this.keys = keys;
         this.recover = recover;
-        this.before = keys.declared().readable();
+        this.before = keys.declaredFile().readIfParsable();
     }
 
     /** Returns the spec that the file declares. */
@@ -44,7 +44,7 @@ public final class Admitted implements Checked {
     }
 
     /** Returns the previously stored spec, or empty if there is none or it cannot be parsed. */
-    public Optional<ClusterSpec> before() {
+    public Optional<ClusterSpec> previousSpec() {
         return before;
     }
 
@@ -53,29 +53,29 @@ public final class Admitted implements Checked {
      * soon as it is stored.
      */
     public boolean adopted() {
-        return !recover.wanted() && keys.get(Key.topology(keys.cluster())).isPresent();
+        return !recover.recoveryRequested() && keys.get(Key.topology(keys.cluster())).isPresent();
     }
 
     /** Returns whether the cluster is adopted and its current file has exactly this text. */
-    public boolean inForce() {
+    public boolean stillApplies() {
         return adopted()
-                && keys.declared()
-                        .inForce()
+                && keys.declaredFile()
+                        .current()
                         .filter(stored -> stored.yaml().equals(file.yaml()))
                         .isPresent();
     }
 
     /** Returns one line for each value that differs from the previously stored spec. */
     public List<String> changes() {
-        if (keys.declared().inForce().isEmpty()) {
+        if (keys.declaredFile().current().isEmpty()) {
             return List.of();
         }
         return before.map(old -> SpecDifference.between(old, spec())).orElse(UNREADABLE);
     }
 
     /** Returns why an override does not apply to this file; empty if it does. */
-    public Optional<String> against(Trust trust, Instant now) {
-        if (!trust.nodes().isEmpty() && known(now).isEmpty()) {
+    public Optional<String> trustObjection(Trust trust, Instant now) {
+        if (!trust.nodes().isEmpty() && knownServers(now).isEmpty()) {
             return Optional.of(
                     "--trust applies only to an adopted cluster with engine: streaming; omit it");
         }
@@ -95,14 +95,14 @@ public final class Admitted implements Checked {
     }
 
     /** Returns what must be tried on the servers before the file is stored; empty if nothing. */
-    public Optional<ChangedServers> servers(Trust trust, Instant now) {
-        return known(now)
+    public Optional<ChangedServers> serversToCheck(Trust trust, Instant now) {
+        return knownServers(now)
                 .map(known -> new ChangedServers(keys, before.orElseThrow(), known, trust))
                 .filter(changed -> !changed.isEmpty());
     }
 
     /** Without recorded identities, the addresses of the current file are the trusted ones. */
-    private Optional<KnownServers> known(Instant now) {
+    private Optional<KnownServers> knownServers(Instant now) {
         Topology topology = keys.value(Key.topology(keys.cluster()));
         if (!adopted()
                 || topology == null
@@ -122,7 +122,7 @@ public final class Admitted implements Checked {
 
     /** Returns the changes that adopting the new cluster would make on its nodes. */
     public AdoptionPlan plan(AdoptionPreview nodes) {
-        return nodes.plan(spec(), recover.known(keys));
+        return nodes.plan(spec(), recover.highestRecordedEpoch(keys));
     }
 
     /**
@@ -135,13 +135,18 @@ public final class Admitted implements Checked {
         return store(author, now, Trust.NONE);
     }
 
-    /** Stores the file together with an override that {@link #servers} has found to be needed. */
+    /**
+     * Stores the file together with an override that {@link #serversToCheck} has found to be
+     * needed.
+     */
     public OptionalLong store(String author, Instant now, Trust trust) {
         StoredSpec next = new StoredSpec(file.yaml(), author, now);
-        List<Change<?>> changes = new ArrayList<>(keys.declared().replacedBy(next, spec()));
-        recover.given(keys, author, now).ifPresent(changes::add);
+        List<Change<?>> changes =
+                new ArrayList<>(keys.declaredFile().changesToReplaceWith(next, spec()));
+        recover.consentChange(keys, author, now).ifPresent(changes::add);
         remembered(author, now).ifPresent(changes::add);
-        known(now).ifPresent(known -> changes.addAll(trust.changes(keys, known, author, now)));
+        knownServers(now)
+                .ifPresent(known -> changes.addAll(trust.changes(keys, known, author, now)));
         return ConfirmedWrite.commit(store, changes);
     }
 
@@ -149,12 +154,12 @@ public final class Admitted implements Checked {
      * Records the file as the last one that its tool applied, for use when the stored spec does not
      * change. {@link #store} records it as well.
      */
-    public void remember(String author, Instant now) {
+    public void recordToolFile(String author, Instant now) {
         remembered(author, now).ifPresent(change -> ConfirmedWrite.commit(store, change));
     }
 
     private Optional<Change<?>> remembered(String author, Instant now) {
-        return file.tool().flatMap(tool -> tool.remembered(keys, author, now));
+        return file.tool().flatMap(tool -> tool.changeToRecordFile(keys, author, now));
     }
 
     /**
@@ -188,7 +193,7 @@ public final class Admitted implements Checked {
      * Returns a warning if too few of the file's vantages have a running health-monitor to form a
      * majority.
      */
-    public Optional<String> unwatched() {
-        return new Admission(store).unwatched(spec());
+    public Optional<String> missingMonitorsWarning() {
+        return new Admission(store).missingMonitorsWarning(spec());
     }
 }

@@ -21,7 +21,7 @@ public final class AdoptionWait {
      * How long to wait before a refusal is taken as final, because a node may have been slow only
      * once.
      */
-    private static final Duration STANDS = Duration.ofSeconds(20);
+    private static final Duration REFUSAL_GRACE = Duration.ofSeconds(20);
 
     private final Store store;
     private final String cluster;
@@ -46,7 +46,7 @@ public final class AdoptionWait {
      * @param revision the etcd revision of the stored spec; older records concern a previous spec
      * @param consented whether the operator has consented to recovering from etcd data loss
      */
-    public AdoptionEnd until(long revision, boolean consented, Duration patience) {
+    public AdoptionEnd await(long revision, boolean consented, Duration patience) {
         Instant began = clock.instant();
         Instant end = began.plus(patience);
         while (true) {
@@ -56,13 +56,13 @@ public final class AdoptionWait {
                     return new AdoptionEnd.Adopted(topology.get().value());
                 }
                 Optional<Versioned<Refusal>> refusal = store.get(Key.refusal(cluster));
-                boolean stands = !clock.instant().isBefore(began.plus(STANDS));
+                boolean stands = !clock.instant().isBefore(began.plus(REFUSAL_GRACE));
                 if (stands && refusal.isPresent() && refusal.get().modRevision() > revision) {
                     return new AdoptionEnd.Refused(refusal.get().value());
                 }
                 if (!consented
                         && refusal.map(Versioned::value)
-                                .filter(RecoveryConsent::behind)
+                                .filter(RecoveryConsent::refusedAsEtcdBehind)
                                 .isPresent()) {
                     return new AdoptionEnd.Refused(refusal.get().value());
                 }

@@ -2,7 +2,7 @@ package io.pgbaton.operations.apply;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.spec.PlainText;
+import io.pgbaton.cluster.spec.NormalizedFile;
 import io.pgbaton.cluster.spec.SiteText;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.ClusterSnapshot;
@@ -38,8 +38,8 @@ public final class ClusterFile {
      * @throws io.pgbaton.cluster.spec.InvalidSpec with all errors in the file
      */
     public static ClusterFile read(String yaml, String source) {
-        PlainText<ClusterSpec> plain =
-                PlainText.read(yaml, text -> ClusterSpecReader.read(text, source));
+        NormalizedFile<ClusterSpec> plain =
+                NormalizedFile.read(yaml, text -> ClusterSpecReader.read(text, source));
         return new ClusterFile(plain.yaml(), plain.spec(), null, null);
     }
 
@@ -50,7 +50,7 @@ public final class ClusterFile {
      *
      * @param name the tool's name, of lower-case letters, digits and hyphens
      */
-    public ClusterFile by(String name) {
+    public ClusterFile appliedByTool(String name) {
         return new ClusterFile(yaml, spec, new ToolFile(name, yaml), site);
     }
 
@@ -58,7 +58,7 @@ public final class ClusterFile {
      * Returns this file as applied to the etcd of the named site. The site is stored with the file,
      * so it has to be given only once.
      */
-    public ClusterFile at(String name) {
+    public ClusterFile forSite(String name) {
         return new ClusterFile(yaml, spec, tool, name);
     }
 
@@ -87,9 +87,9 @@ public final class ClusterFile {
     public Checked check(Store store, @Nullable String recover) {
         ClusterSnapshot keys = ClusterSnapshot.read(store, spec.name());
         if (tool == null) {
-            return placed(store, keys, recover);
+            return checkForLocalSite(store, keys, recover);
         }
-        ToolChanges.Merged merged = tool.merged(keys);
+        ThreeWayMerge.Merged merged = tool.merged(keys);
         if (!merged.conflicts().isEmpty()) {
             return new Refused(
                     "cluster %s is left as it is: %s and others have set the same keys to different values; copy the current values into the tool's file, or apply that file's values manually:"
@@ -101,14 +101,15 @@ public final class ClusterFile {
                         ? spec
                         : ClusterSpecReader.read(
                                 merged.yaml(), "the file merged with other users' changes");
-        return new ClusterFile(merged.yaml(), whole, tool, site).placed(store, keys, recover);
+        return new ClusterFile(merged.yaml(), whole, tool, site)
+                .checkForLocalSite(store, keys, recover);
     }
 
     /**
      * Determines the local site of a file with two sites, and checks the file in the form that is
      * stored for that site.
      */
-    private Checked placed(Store store, ClusterSnapshot keys, @Nullable String recover) {
+    private Checked checkForLocalSite(Store store, ClusterSnapshot keys, @Nullable String recover) {
         Sites sites = spec.sites();
         if (sites == null) {
             return site == null
@@ -121,8 +122,8 @@ public final class ClusterFile {
         String here =
                 site != null
                         ? site
-                        : keys.declared()
-                                .readable()
+                        : keys.declaredFile()
+                                .readIfParsable()
                                 .map(ClusterSpec::sites)
                                 .map(Sites::here)
                                 .orElse("");
@@ -132,7 +133,7 @@ public final class ClusterFile {
                             .formatted(spec.name(), sites.first(), sites.second()),
                     List.of());
         }
-        String text = SiteText.at(yaml, here);
+        String text = SiteText.forSite(yaml, here);
         return new ClusterFile(
                         text, ClusterSpecReader.read(text, "the file for site " + here), tool, here)
                 .check(store, keys, recover);
@@ -146,7 +147,7 @@ public final class ClusterFile {
         }
         Admitted admitted = new Admitted(store, this, keys, consent);
         boolean adopted = admitted.adopted();
-        ClusterSpec before = adopted ? admitted.before().orElse(null) : null;
+        ClusterSpec before = adopted ? admitted.previousSpec().orElse(null) : null;
         refused = new Admission(store).check(spec, before, keys, adopted);
         return refused.isPresent() ? refused.get() : admitted;
     }

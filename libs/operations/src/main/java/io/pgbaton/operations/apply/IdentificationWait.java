@@ -23,10 +23,11 @@ public record IdentificationWait(Store store, InstantSource clock, LongConsumer 
      * Waits up to the timeout, and returns those of the given nodes that are still used at their
      * previous address.
      */
-    public List<String> until(ClusterSpec spec, List<String> nodes, Duration patience) {
+    public List<String> awaitIdentification(
+            ClusterSpec spec, List<String> nodes, Duration patience) {
         Instant end = clock.instant().plus(patience);
         while (true) {
-            ClusterSpec used = ClusterSnapshot.read(store, spec.name()).effective(spec);
+            ClusterSpec used = ClusterSnapshot.read(store, spec.name()).effectiveSpec(spec);
             List<String> waiting =
                     nodes.stream()
                             .filter(node -> !used.node(node).equals(spec.node(node)))

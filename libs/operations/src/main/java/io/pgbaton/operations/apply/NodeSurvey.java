@@ -26,6 +26,6 @@ public final class NodeSurvey implements AdoptionPreview {
         PasswordFile.read(spec.credentials().control().passwordFile());
         return lost == null
                 ? AdoptionSurvey.survey(spec, dialer, TIMEOUT)
-                : AdoptionSurvey.above(lost, spec, dialer, TIMEOUT);
+                : AdoptionSurvey.surveyAboveEpoch(lost, spec, dialer, TIMEOUT);
     }
 }

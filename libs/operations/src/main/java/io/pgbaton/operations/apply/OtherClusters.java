@@ -33,10 +33,12 @@ final class OtherClusters {
 
     private static List<String> servers(ClusterSpec next, ClusterSpec other) {
         Map<String, String> theirs = new HashMap<>();
-        other.nodes().forEach(node -> theirs.put(Hosts.key(node.endpoint()), node.name()));
+        other.nodes()
+                .forEach(
+                        node -> theirs.put(Hosts.normalizedEndpoint(node.endpoint()), node.name()));
         List<String> lines = new ArrayList<>();
         for (ClusterSpec.Node node : next.nodes()) {
-            String taken = theirs.get(Hosts.key(node.endpoint()));
+            String taken = theirs.get(Hosts.normalizedEndpoint(node.endpoint()));
             if (taken != null) {
                 lines.add(
                         "%s (%s) is already node %s of cluster %s; correct the address or metadata.name"
@@ -49,9 +51,11 @@ final class OtherClusters {
     private static List<String> pool(
             ClusterSpec.Pool pool, ClusterSpec.Pool theirs, String cluster) {
         List<String> lines = new ArrayList<>();
-        boolean same = Hosts.key(pool.admin()).equals(Hosts.key(theirs.admin()));
+        boolean same =
+                Hosts.normalizedEndpoint(pool.admin())
+                        .equals(Hosts.normalizedEndpoint(theirs.admin()));
         String type = pool.type().name().toLowerCase(Locale.ROOT);
-        if (same && !pool.type().shared()) {
+        if (same && !pool.type().shareable()) {
             lines.add(
                     "pool %s: this %s is already managed by cluster %s (pool %s), and can route to only one"
                                     .formatted(pool.name(), type, cluster, theirs.name())

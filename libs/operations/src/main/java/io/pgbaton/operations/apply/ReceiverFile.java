@@ -1,6 +1,6 @@
 package io.pgbaton.operations.apply;
 
-import io.pgbaton.cluster.spec.PlainText;
+import io.pgbaton.cluster.spec.NormalizedFile;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;
 import io.pgbaton.cluster.store.ConfirmedWrite;
@@ -39,8 +39,8 @@ public final class ReceiverFile {
      * @throws io.pgbaton.cluster.spec.InvalidSpec with all errors in the file
      */
     public static ReceiverFile read(String yaml, String source) {
-        PlainText<ReceiverSpec> plain =
-                PlainText.read(yaml, text -> ReceiverSpecReader.read(text, source));
+        NormalizedFile<ReceiverSpec> plain =
+                NormalizedFile.read(yaml, text -> ReceiverSpecReader.read(text, source));
         return new ReceiverFile(plain.yaml(), plain.spec());
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record RecoveryConsent(@Nullable String cluster) {
 
     /** Returns whether the cluster is to continue from the nodes' own records. */
-    boolean wanted() {
+    boolean recoveryRequested() {
         return cluster != null;
     }
 
@@ -44,7 +44,7 @@ record RecoveryConsent(@Nullable String cluster) {
                 keys.get(Key.topology(spec.name())).isEmpty()
                         || keys.get(Key.putBack(spec.name())).isPresent()
                         || keys.get(Key.refusal(spec.name()))
-                                .filter(refusal -> behind(refusal.value()))
+                                .filter(refusal -> refusedAsEtcdBehind(refusal.value()))
                                 .isPresent();
         return lost
                 ? Optional.empty()
@@ -58,12 +58,12 @@ record RecoveryConsent(@Nullable String cluster) {
     }
 
     /** Returns whether the decider's refusal is because etcd is behind the nodes' records. */
-    static boolean behind(Refusal refusal) {
+    static boolean refusedAsEtcdBehind(Refusal refusal) {
         return refusal.veto().equals(Refusal.ETCD_BEHIND);
     }
 
     /** Returns the etcd change that stores the consent, if one is given. */
-    Optional<Change<?>> given(ClusterSnapshot keys, String author, Instant now) {
+    Optional<Change<?>> consentChange(ClusterSnapshot keys, String author, Instant now) {
         if (cluster == null) {
             return Optional.empty();
         }
@@ -75,7 +75,7 @@ record RecoveryConsent(@Nullable String cluster) {
      * Returns the highest epoch recorded in etcd, or null if no consent is given and the cluster is
      * treated as new.
      */
-    @Nullable Epoch known(ClusterSnapshot keys) {
+    @Nullable Epoch highestRecordedEpoch(ClusterSnapshot keys) {
         return cluster == null
                 ? null
                 : Stream.concat(

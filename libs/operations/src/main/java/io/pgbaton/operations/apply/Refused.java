@@ -11,7 +11,7 @@ import java.util.List;
 public record Refused(String reason, List<String> objections) implements Checked {
 
     /** Returns the reason, followed by one line for each objection. */
-    public String told() {
+    public String message() {
         return objections.isEmpty() ? reason : reason + "\n  " + String.join("\n  ", objections);
     }
 }

@@ -1,8 +1,8 @@
 package io.pgbaton.operations.apply;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ final class RemovedNodes {
         if (journal != null && open) {
             lines.addAll(ofRecovery(next, topology, journal));
         }
-        for (DurabilityRule rule : rules(topology, epochs)) {
+        for (QuorumRule rule : rules(topology, epochs)) {
             List<String> gone = rule.voters().stream().filter(v -> next.node(v).isEmpty()).toList();
             int left = rule.voters().size() - gone.size();
             boolean standing = !open && rule.epoch().equals(topology.epoch());
@@ -55,7 +55,7 @@ final class RemovedNodes {
                         "without "
                                 + String.join(", ", gone)
                                 + " the quorum rule "
-                                + rule.names()
+                                + rule.standbyNames()
                                 + " of epoch "
                                 + rule.epoch()
                                 + " would have "
@@ -90,8 +90,8 @@ final class RemovedNodes {
      * Returns the quorum rules that a recovery would have to satisfy: current, pending and unsealed
      * (I3).
      */
-    private static Set<DurabilityRule> rules(Topology topology, Collection<EpochRecord> epochs) {
-        Set<DurabilityRule> rules = new LinkedHashSet<>(topology.rules());
+    private static Set<QuorumRule> rules(Topology topology, Collection<EpochRecord> epochs) {
+        Set<QuorumRule> rules = new LinkedHashSet<>(topology.rules());
         epochs.stream()
                 .filter(e -> e.epoch().compareTo(topology.epoch()) > 0)
                 .filter(e -> e.outcome() != EpochRecord.Outcome.SEALED)

@@ -154,7 +154,7 @@ final class ServerCheck {
         } else if (cause.kind() == NodeException.Kind.REFUSED
                 || known.declared().nodes().stream()
                         .anyMatch(other -> identification.reaches(other.name()))) {
-            absent(node, cause);
+            handleUnreachable(node, cause);
         } else {
             notChecked(node, "this host cannot log in to any node (" + cause.getMessage() + ")");
         }
@@ -164,11 +164,12 @@ final class ServerCheck {
         try {
             dialer.ping(
                     node.address(),
-                    Login.look(known.declared().credentials().control(), ControlSession.DATABASE),
+                    Login.readOnly(
+                            known.declared().credentials().control(), ControlSession.DATABASE),
                     TIMEOUT);
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.REFUSED) {
-                absent(node, e);
+                handleUnreachable(node, e);
                 return;
             }
         }
@@ -181,7 +182,7 @@ final class ServerCheck {
      * Handles a node at whose address no server answers. A new node is accepted, because it must be
      * declared before {@code pgbaton node prepare} can clone and start it.
      */
-    private void absent(ClusterSpec.Node node, NodeException cause) {
+    private void handleUnreachable(ClusterSpec.Node node, NodeException cause) {
         if (isTrusted(node)) {
             override(node);
         } else if (isNew(node)) {

@@ -31,7 +31,7 @@ final class SiteChanges {
                     "a recovery, a restore or a major upgrade is in progress; wait for it to finish");
         }
         if (sites == null) {
-            return before.isFar(topology.primary())
+            return before.isRemote(topology.primary())
                     ? List.of(
                             "this is the standby site, and without spec.sites it would manage the active site's nodes; remove spec.sites at the active site, and stop the services here")
                     : List.of();
@@ -40,12 +40,12 @@ final class SiteChanges {
     }
 
     private static List<String> names(ClusterSpec spec) {
-        return spec.farNodes().stream().map(ClusterSpec.Node::name).toList();
+        return spec.remoteNodes().stream().map(ClusterSpec.Node::name).toList();
     }
 
     private static List<String> added(ClusterSpec next, Sites sites, Topology topology) {
         List<String> lines = new ArrayList<>();
-        if (next.isFar(topology.primary())) {
+        if (next.isRemote(topology.primary())) {
             lines.add(
                     "%s is the primary, so this etcd belongs to site %s; use --site %2$s"
                             .formatted(topology.primary(), sites.other()));
@@ -58,7 +58,7 @@ final class SiteChanges {
                                     sites.here()));
         } else {
             topology.voters().stream()
-                    .filter(next::isFar)
+                    .filter(next::isRemote)
                     .map(
                             node ->
                                     node
@@ -85,7 +85,7 @@ final class SiteChanges {
                 .filter(
                         node ->
                                 next.node(node).isPresent()
-                                        && next.isFar(node) != before.isFar(node))
+                                        && next.isRemote(node) != before.isRemote(node))
                 .map(
                         node ->
                                 node

@@ -71,7 +71,7 @@ final class SpecDifference {
     }
 
     private static void duration(Map<String, String> values, String key, Duration duration) {
-        values.put(key, Quantity.text(duration));
+        values.put(key, Quantity.format(duration));
     }
 
     private static void flatten(String path, JsonNode node, Map<String, String> values) {
@@ -82,7 +82,7 @@ final class SpecDifference {
                 flatten(child(path, item.path("name").asText()), item, values);
             }
         } else {
-            String text = node.isTextual() ? plain(node.asText()) : node.toString();
+            String text = node.isTextual() ? toFileSyntax(node.asText()) : node.toString();
             values.put(path, text);
         }
     }
@@ -95,7 +95,7 @@ final class SpecDifference {
      * Converts a JSON value back to its spelling in a cluster file. JSON has paths as URIs and enum
      * constants in upper case.
      */
-    private static String plain(String text) {
+    private static String toFileSyntax(String text) {
         if (text.startsWith("file://")) {
             return text.substring("file://".length());
         }

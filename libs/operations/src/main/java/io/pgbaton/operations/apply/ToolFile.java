@@ -21,22 +21,22 @@ record ToolFile(String tool, String yaml) {
      * Returns the current cluster file merged with the changes that the tool has made since its
      * last run.
      */
-    ToolChanges.Merged merged(ClusterSnapshot keys) {
-        return keys.declared()
-                .inForce()
+    ThreeWayMerge.Merged merged(ClusterSnapshot keys) {
+        return keys.declaredFile()
+                .current()
                 .map(StoredSpec::yaml)
                 .map(
                         now ->
-                                ToolChanges.of(
+                                ThreeWayMerge.of(
                                         last(keys).map(StoredSpec::yaml).orElse(null), yaml, now))
-                .orElseGet(() -> new ToolChanges.Merged(yaml, List.of()));
+                .orElseGet(() -> new ThreeWayMerge.Merged(yaml, List.of()));
     }
 
     /**
      * Returns the etcd change that records this file for the tool's next run, or empty if it is
      * already recorded.
      */
-    Optional<Change<?>> remembered(ClusterSnapshot keys, String author, Instant now) {
+    Optional<Change<?>> changeToRecordFile(ClusterSnapshot keys, String author, Instant now) {
         Key<StoredSpec> key = Key.appliedBy(keys.cluster(), tool);
         Optional<Versioned<StoredSpec>> before = keys.get(key);
         if (before.filter(last -> last.value().yaml().equals(yaml)).isPresent()) {

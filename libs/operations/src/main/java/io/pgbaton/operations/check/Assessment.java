@@ -1,8 +1,8 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Assessment {
 
-    private final Lineup lineup;
-    private final Lead lead;
+    private final DiscoveredCluster lineup;
+    private final FailoverManager lead;
     private final Databases databases;
     private final ServerRules.Comparison comparison;
     private final Notes notes = new Notes();
@@ -29,7 +29,11 @@ final class Assessment {
     /** The reason why each unfit standby would not take over, by standby name. */
     private final Map<String, String> hindrances = new HashMap<>();
 
-    Assessment(Lineup lineup, Lead lead, Databases databases, ServerRules.Comparison comparison) {
+    Assessment(
+            DiscoveredCluster lineup,
+            FailoverManager lead,
+            Databases databases,
+            ServerRules.Comparison comparison) {
         this.comparison = comparison;
         this.lineup = lineup;
         this.lead = lead;
@@ -46,9 +50,9 @@ final class Assessment {
             List<NodeAddress> named,
             Function<String, Optional<InetAddress>> resolver,
             Instant now) {
-        Missing.note(lineup, lead, named, notes);
+        Missing.recordFindings(lineup, lead, named, notes);
         ServerRules rules = new ServerRules(lineup, lead, comparison);
-        Readiness readiness = rules.judge(resolver, now, notes);
+        Readiness readiness = rules.evaluate(resolver, now, notes);
         if (lineup.primaries().size() != 1) {
             String summary = withoutOnePrimary();
             readiness.defects().forEach(notes::add);
@@ -63,18 +67,20 @@ final class Assessment {
         Server primary = lineup.primaries().getFirst();
         if (Boolean.TRUE.equals(primary.sight().commits().readOnly())) {
             notes.add(
-                    Defect.urgent(
+                    ReadinessFinding.urgent(
                             primary.name(),
                             "rejects writes because default_transaction_read_only is on: find out who set it, then reset it"));
         }
         if (primary.sight().fitness().wal().unarchived() != null) {
-            notes.loss(
-                    Defect.weak(
+            notes.addDataLoss(
+                    ReadinessFinding.weak(
                             primary.name(),
                             "cannot archive its WAL, so the archive lacks the newest changes and pg_wal is growing: fix archive_command or archive_library; see the server log for the errors"));
         }
         List<Server> allowed =
-                lineup.standbys().stream().filter(standby -> lead.bars(standby).isEmpty()).toList();
+                lineup.standbys().stream()
+                        .filter(standby -> lead.exclusionReason(standby).isEmpty())
+                        .toList();
         // If the manager would promote no standby, an operator can still choose any of them.
         List<Server> choice = allowed.isEmpty() ? lineup.standbys() : allowed;
         List<Server> fit =
@@ -86,14 +92,16 @@ final class Assessment {
         Claim loss =
                 new Loss(lineup, primary, lead, notes)
                         .of(heirs.isEmpty() ? choice : heirs, databases);
-        Claim acts = lead.acts(lineup, allowed, rules.spec(), notes);
+        Claim acts = lead.wouldFailOver(lineup, allowed, rules.spec(), notes);
         Claim writes =
-                heirs.isEmpty() ? withoutHeir(primary, fit) : succession.writes(acts.answer());
-        heirs.forEach(heir -> StandbyFitness.afterwards(heir, lineup, lead, notes));
+                heirs.isEmpty()
+                        ? claimWithoutCandidate(primary, fit)
+                        : succession.writesResumeClaim(acts.answer());
+        heirs.forEach(heir -> StandbyFitness.recordPromotionRisks(heir, lineup, lead, notes));
         readiness.defects().forEach(notes::add);
         String first = "If %s died now, %s".formatted(primary.name(), writes.sentence());
         return report(
-                lineup.alone()
+                lineup.hasNoStandby()
                         ? first + " " + loss.sentence()
                         : String.join(" ", first, acts.sentence(), loss.sentence()),
                 primary.name(),
@@ -104,15 +112,16 @@ final class Assessment {
     }
 
     private boolean isFit(Server standby, Readiness readiness) {
-        Optional<StandbyFitness.Hindrance> found = StandbyFitness.hindrance(standby, readiness);
+        Optional<StandbyFitness.Hindrance> found =
+                StandbyFitness.promotionBlocker(standby, readiness);
         found.map(StandbyFitness.Hindrance::what)
-                .or(() -> lead.bars(standby))
+                .or(() -> lead.exclusionReason(standby))
                 .ifPresent(what -> hindrances.put(standby.name(), what));
         found.filter(hindrance -> hindrance.cure() != null)
                 .ifPresent(
                         hindrance ->
                                 notes.add(
-                                        Defect.weak(
+                                        ReadinessFinding.weak(
                                                 standby.name(),
                                                 "cannot take over immediately, because it "
                                                         + hindrance.what()
@@ -127,7 +136,7 @@ final class Assessment {
      *
      * @param fit the standbys that could take over, although the manager would not choose them
      */
-    private Claim withoutHeir(Server primary, List<Server> fit) {
+    private Claim claimWithoutCandidate(Server primary, List<Server> fit) {
         if (!lineup.loose().isEmpty()) {
             return Claim.unknown(
                     "it is unknown whether a standby could take over: %s could not be queried."
@@ -135,7 +144,7 @@ final class Assessment {
         }
         if (lineup.standbys().isEmpty()) {
             notes.add(
-                    Defect.unfit(
+                    ReadinessFinding.unfit(
                             primary.name(),
                             "no standby streams from it: start one, or create one with pg_basebackup -R on another host"));
             return Claim.no("no known standby could take over: none streams from it.");
@@ -145,8 +154,8 @@ final class Assessment {
                         ? "no standby"
                         : "no standby that %s may promote".formatted(lead.name());
         notes.add(
-                Defect.unfit(
-                        Defect.CLUSTER,
+                ReadinessFinding.unfit(
+                        ReadinessFinding.CLUSTER,
                         which
                                 + " is fit to take over: fix the problems reported for each standby"));
         // An unfit standby can often still be promoted, with a delay or with data loss.
@@ -163,20 +172,20 @@ final class Assessment {
                             .anyMatch(receiver -> receiver != null && receiver.streams());
             if (streams) {
                 notes.unknown(
-                        Defect.CLUSTER,
+                        ReadinessFinding.CLUSTER,
                         "where the primary is, because the standbys' upstream server could not be queried: add its address and port to the host list");
             } else {
                 notes.add(
-                        Defect.urgent(
-                                Defect.CLUSTER,
+                        ReadinessFinding.urgent(
+                                ReadinessFinding.CLUSTER,
                                 "all servers that respond are standbys, and none streams from a primary: check whether the primary is running, and add it to the host list if the standbys replay from a WAL archive; promote a standby only once the primary is known to be down"));
             }
             return "No primary responds%s, so the outcome of a failover is unknown."
                     .formatted(streams ? " to this check" : ", and no standby streams from one");
         }
         notes.add(
-                Defect.urgent(
-                        Defect.CLUSTER,
+                ReadinessFinding.urgent(
+                        ReadinessFinding.CLUSTER,
                         "%s are primaries with the same system identifier (split brain), and writes to one are missing on the other. If one is a separate copy, remove it from the host list. Otherwise route all clients to one, stop the rest, and keep their data until it is compared"
                                 .formatted(Words.list(primaries, "and"))));
         return "The cluster has a split brain, unless one server is a separate copy: %s each act as a primary, and writes may be getting lost now."
@@ -212,7 +221,7 @@ final class Assessment {
     }
 
     private CheckReport.Node node(Server server) {
-        Sight sight = server.sight();
+        ServerSnapshot sight = server.sight();
         Streams.Flow stream = server.stream();
         return new CheckReport.Node(
                 server.name(),

@@ -4,8 +4,8 @@ import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Addresses;
+import io.pgbaton.connect.node.ConnectionStringLogin;
 import io.pgbaton.connect.node.NodeDialer;
-import io.pgbaton.connect.node.TypedLogin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class ClusterCheck {
      * @param allowedDifferences names of intended differences between the servers
      */
     public record Request(
-            TypedLogin login,
+            ConnectionStringLogin login,
             PatroniAccess patroni,
             @Nullable String name,
             List<String> allowedDifferences) {}
@@ -55,10 +55,10 @@ public final class ClusterCheck {
 
     /** Discovers and queries the cluster's servers, and returns the report. */
     public static Outcome run(NodeDialer dialer, Request request, Instant now) {
-        Visits visits = new Visits(dialer, request.login());
+        ReadOnlyQueries visits = new ReadOnlyQueries(dialer, request.login());
         Discovery discovery = new Discovery(visits);
         List<NodeAddress> named = request.login().string().servers();
-        Sights first = discovery.from(named);
+        ServerSnapshots first = discovery.discoverFrom(named);
         if (first.all().isEmpty()) {
             Map<String, List<String>> causes = new LinkedHashMap<>();
             first.unreached()
@@ -68,16 +68,20 @@ public final class ClusterCheck {
                                             .add(address.node()));
             return new Unseen(causes, discovery.passwordRefused());
         }
-        List<Sight> own = Lineup.own(first);
+        List<ServerSnapshot> own = DiscoveredCluster.selectMajorityCluster(first);
         Databases databases = databases(visits, own);
-        Lead lead = lead(visits, discovery, own, databases, request.patroni());
-        Sights all = discovery.from(addresses(lead.members()));
-        if (own.stream().allMatch(Sight::standby)) {
+        FailoverManager lead = lead(visits, discovery, own, databases, request.patroni());
+        ServerSnapshots all = discovery.discoverFrom(addresses(lead.members()));
+        if (own.stream().allMatch(ServerSnapshot::standby)) {
             // The primary may have been found only through the manager's member list.
-            databases = databases(visits, Lineup.own(all));
+            databases = databases(visits, DiscoveredCluster.selectMajorityCluster(all));
         }
-        Lineup lineup =
-                Lineup.of(all.with(Positions.read(visits, Lineup.own(all))), lead.members());
+        DiscoveredCluster lineup =
+                DiscoveredCluster.of(
+                        all.with(
+                                Positions.read(
+                                        visits, DiscoveredCluster.selectMajorityCluster(all))),
+                        lead.members());
         CheckReport report =
                 new Assessment(
                                 lineup,
@@ -86,12 +90,14 @@ public final class ClusterCheck {
                                 ServerRules.Comparison.of(visits, request.allowedDifferences()))
                         .report(
                                 named,
-                                host -> new Addresses().within(host, RESOLVER).stream().findFirst(),
+                                host ->
+                                        new Addresses()
+                                                .resolveWithin(host, RESOLVER).stream().findFirst(),
                                 now);
         return new Seen(report, Draft.of(lineup, lead, request.name()));
     }
 
-    private static Databases databases(Visits visits, List<Sight> own) {
+    private static Databases databases(ReadOnlyQueries visits, List<ServerSnapshot> own) {
         return own.stream()
                 .filter(sight -> !sight.standby())
                 .findFirst()
@@ -99,27 +105,29 @@ public final class ClusterCheck {
                 .orElse(Databases.NONE);
     }
 
-    private static Lead lead(
-            Visits visits,
+    private static FailoverManager lead(
+            ReadOnlyQueries visits,
             Discovery discovery,
-            List<Sight> own,
+            List<ServerSnapshot> own,
             Databases databases,
             PatroniAccess api) {
-        List<Sight> primaryFirst =
-                own.stream().sorted(Comparator.comparing(Sight::standby)).toList();
-        List<Sight> patronis =
-                primaryFirst.stream().filter(sight -> sight.visitedBy(LedByPatroni.NAME)).toList();
-        if (!patronis.isEmpty() || api.url() != null || api.secured()) {
+        List<ServerSnapshot> primaryFirst =
+                own.stream().sorted(Comparator.comparing(ServerSnapshot::standby)).toList();
+        List<ServerSnapshot> patronis =
+                primaryFirst.stream()
+                        .filter(sight -> sight.hasSessionWithPrefix(PatroniManager.NAME))
+                        .toList();
+        if (!patronis.isEmpty() || api.url() != null || api.requiresTls()) {
             return PatroniApiReader.read(patronis.isEmpty() ? primaryFirst : patronis, api);
         }
-        Optional<LedByOther> other = LedByOther.among(own);
+        Optional<OtherManager> other = OtherManager.among(own);
         if (other.isPresent() && !other.get().leavesSettings()) {
             return other.get();
         }
-        Optional<LedByRepmgr> repmgr =
-                RepmgrReader.among(visits, own, databases)
+        Optional<RepmgrManager> repmgr =
+                RepmgrReader.detect(visits, own, databases)
                         .map(reader -> reader.read(primaryFirst.getFirst(), discovery));
-        if (repmgr.isPresent() && (other.isEmpty() || !repmgr.get().idle())) {
+        if (repmgr.isPresent() && (other.isEmpty() || !repmgr.get().daemonsStopped())) {
             return repmgr.get();
         }
         if (other.isPresent()) {
@@ -128,12 +136,12 @@ public final class ClusterCheck {
         // If Patroni wrote the configuration, it is stopped or its sessions have another name.
         return own.stream().anyMatch(sight -> sight.marked("patroni"))
                 ? PatroniApiReader.read(primaryFirst, api)
-                : new LedByNobody();
+                : new NoManager();
     }
 
     private static List<NodeAddress> addresses(List<ClusterSpec.Node> members) {
         return members.stream()
-                .map(member -> ConnectionString.at(member.host(), member.port()))
+                .map(member -> ConnectionString.addressOf(member.host(), member.port()))
                 .toList();
     }
 }

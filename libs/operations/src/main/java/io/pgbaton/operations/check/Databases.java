@@ -37,13 +37,13 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
             """;
 
     /** Queries the primary's databases, and skips the remaining ones after the first timeout. */
-    static Databases of(Visits visits, Sight primary) {
+    static Databases of(ReadOnlyQueries visits, ServerSnapshot primary) {
         SortedMap<String, Long> unlogged = new TreeMap<>();
         List<String> unseen = new ArrayList<>(primary.databases());
         String repmgr = null;
         AtomicBoolean silent = new AtomicBoolean();
         Map<String, Optional<Rows>> answers =
-                Visits.each(
+                ReadOnlyQueries.mapConcurrently(
                         unseen.stream().limit(MOST).toList(),
                         AT_ONCE,
                         database ->
@@ -64,12 +64,12 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
     }
 
     private static Optional<Rows> inside(
-            Visits visits, Sight primary, String database, AtomicBoolean silent) {
-        Visits.Answer<Rows> answer =
-                visits.at(
+            ReadOnlyQueries visits, ServerSnapshot primary, String database, AtomicBoolean silent) {
+        ReadOnlyQueries.Answer<Rows> answer =
+                visits.queryServer(
                         primary.address(),
                         database,
-                        session -> session.query(INSIDE, Visits.PATIENCE));
+                        session -> session.query(INSIDE, ReadOnlyQueries.PATIENCE));
         NodeException failure = answer.failure();
         if (failure != null && failure.kind() == NodeException.Kind.SILENT) {
             silent.set(true);

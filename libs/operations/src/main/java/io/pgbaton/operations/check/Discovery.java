@@ -24,8 +24,8 @@ final class Discovery {
      */
     private static final int MOST = 128;
 
-    private final Visits visits;
-    private final Map<String, Sight> seen = new LinkedHashMap<>();
+    private final ReadOnlyQueries visits;
+    private final Map<String, ServerSnapshot> seen = new LinkedHashMap<>();
     private final Map<NodeAddress, String> ids = new HashMap<>();
     private final Map<NodeAddress, String> unreached = new LinkedHashMap<>();
     private final Set<NodeAddress> rejected = new HashSet<>();
@@ -34,24 +34,25 @@ final class Discovery {
     /** The cluster's system identifier; null until one of the specified servers has responded. */
     private @Nullable String system;
 
-    Discovery(Visits visits) {
+    Discovery(ReadOnlyQueries visits) {
         this.visits = visits;
     }
 
     /** Continues the discovery from the given addresses, and returns all servers found so far. */
-    Sights from(Collection<NodeAddress> addresses) {
+    ServerSnapshots discoverFrom(Collection<NodeAddress> addresses) {
         for (List<NodeAddress> next = unasked(addresses.stream());
                 !next.isEmpty();
                 next = unasked(leads())) {
-            Visits.each(
+            ReadOnlyQueries.mapConcurrently(
                             next,
                             MOST,
                             address ->
-                                    visits.at(
-                                            address, session -> SightReader.read(address, session)))
+                                    visits.queryServer(
+                                            address,
+                                            session -> ServerSnapshotReader.read(address, session)))
                     .forEach(this::note);
             if (system == null && !seen.isEmpty()) {
-                system = Lineup.own(sights()).getFirst().system();
+                system = DiscoveredCluster.selectMajorityCluster(sights()).getFirst().system();
             }
         }
         return sights();
@@ -62,11 +63,11 @@ final class Discovery {
         return passwordRefused;
     }
 
-    private void note(NodeAddress address, Visits.Answer<Sight> answer) {
-        Sight sight = answer.value();
+    private void note(NodeAddress address, ReadOnlyQueries.Answer<ServerSnapshot> answer) {
+        ServerSnapshot sight = answer.value();
         if (sight == null) {
             unreached.put(address, answer.cause());
-            passwordRefused |= answer.wantsPassword();
+            passwordRefused |= answer.passwordRefused();
             if (answer.rejected()) {
                 rejected.add(address);
             }
@@ -88,10 +89,10 @@ final class Discovery {
 
     private Stream<NodeAddress> leads() {
         List<NodeAddress> leads = new ArrayList<>();
-        for (Sight sight : seen.values()) {
-            Sight.Receiver receiver = sight.receiver();
+        for (ServerSnapshot sight : seen.values()) {
+            ServerSnapshot.Receiver receiver = sight.receiver();
             if (receiver != null && sight.system().equals(system)) {
-                leads.addAll(Sights.upstreams(sight, receiver));
+                leads.addAll(ServerSnapshots.upstreams(sight, receiver));
             }
         }
         Streams streams = Streams.among(sights());
@@ -99,12 +100,16 @@ final class Discovery {
                         streams.loose().stream(),
                         streams.ambiguous().values().stream().flatMap(List::stream))
                 .filter(flow -> flow.upstream().system().equals(system))
-                .forEach(flow -> leads.addAll(Sights.guesses(flow.upstream(), flow.sender())));
+                .forEach(
+                        flow ->
+                                leads.addAll(
+                                        ServerSnapshots.possibleStandbyAddresses(
+                                                flow.upstream(), flow.sender())));
         return leads.stream();
     }
 
-    private Sights sights() {
-        return new Sights(
+    private ServerSnapshots sights() {
+        return new ServerSnapshots(
                 List.copyOf(seen.values()),
                 Map.copyOf(ids),
                 new LinkedHashMap<>(unreached),

@@ -61,7 +61,7 @@ public record Draft(@Nullable String text, List<String> next) {
      * @param name the cluster's name; if null, Patroni's scope is used if it makes a valid name, or
      *     else {@code main}
      */
-    static Draft of(Lineup lineup, Lead lead, @Nullable String name) {
+    static Draft of(DiscoveredCluster lineup, FailoverManager lead, @Nullable String name) {
         String scope = lead.scope();
         List<String> next = next(lineup, lead);
         String own =
@@ -91,7 +91,7 @@ public record Draft(@Nullable String text, List<String> next) {
         }
     }
 
-    private static List<String> next(Lineup lineup, Lead lead) {
+    private static List<String> next(DiscoveredCluster lineup, FailoverManager lead) {
         List<String> next = new ArrayList<>();
         int oldest =
                 lineup.servers().stream()
@@ -127,7 +127,7 @@ public record Draft(@Nullable String text, List<String> next) {
                             flow ->
                                     next.add(
                                             "Add the standby %s, which could not be queried."
-                                                    .formatted(flow.sender().told())));
+                                                    .formatted(flow.sender().description())));
             if (lineup.servers().size() == 2) {
                 next.add(
                         "Add a third node: with only two, commits block while either one is down.");
@@ -139,10 +139,10 @@ public record Draft(@Nullable String text, List<String> next) {
         return next;
     }
 
-    private static String nodes(Lineup lineup, Lead lead) {
+    private static String nodes(DiscoveredCluster lineup, FailoverManager lead) {
         StringBuilder nodes = new StringBuilder();
         for (Server server : lineup.servers()) {
-            Sight sight = server.sight();
+            ServerSnapshot sight = server.sight();
             String host = lineup.host(server);
             boolean asReached = host.equals(sight.address().host());
             String name =

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.check;
 
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +24,8 @@ record LogicalSlots(Set<String> names, Set<String> failover, List<String> settin
      * Records a finding for the primary's logical slots that a standby lacks, with the remedy for
      * each cause.
      */
-    static void noteMissing(Sight primary, Server heir, Lead lead, Notes notes) {
+    static void noteMissing(
+            ServerSnapshot primary, Server heir, FailoverManager lead, Notes notes) {
         Map<String, List<String>> byRemedy =
                 primary.logicalSlots().names().stream()
                         .filter(slot -> !heir.sight().logicalSlots().names().contains(slot))
@@ -37,13 +38,14 @@ record LogicalSlots(Set<String> names, Set<String> failover, List<String> settin
         byRemedy.forEach(
                 (remedy, slots) ->
                         notes.add(
-                                Defect.weak(
+                                ReadinessFinding.weak(
                                         heir.name(),
                                         "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
                                                 .formatted(Words.list(slots, "and"), remedy))));
     }
 
-    private static String remedy(String slot, Sight primary, Sight standby, Lead lead) {
+    private static String remedy(
+            String slot, ServerSnapshot primary, ServerSnapshot standby, FailoverManager lead) {
         if (!primary.logicalSlots().failover().contains(slot)) {
             if (lead.scope() != null) {
                 return "list it under slots in Patroni's configuration; if it is there already, see Patroni's log";
@@ -54,7 +56,7 @@ record LogicalSlots(Set<String> names, Set<String> failover, List<String> settin
         }
         List<String> needed = new ArrayList<>();
         standby.logicalSlots().settingsOff().forEach(setting -> needed.add(setting + " = on"));
-        Sight.Receiver receiver = standby.receiver();
+        ServerSnapshot.Receiver receiver = standby.receiver();
         if (receiver != null && receiver.slot().isEmpty()) {
             needed.add("primary_slot_name");
         }

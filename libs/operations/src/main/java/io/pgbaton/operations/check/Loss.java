@@ -1,7 +1,7 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.operations.adoption.ServerVersion;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Loss {
 
-    private final Lineup lineup;
-    private final Sight primary;
+    private final DiscoveredCluster lineup;
+    private final ServerSnapshot primary;
     private final String name;
-    private final Lead lead;
+    private final FailoverManager lead;
     private final Notes notes;
 
-    Loss(Lineup lineup, Server primary, Lead lead, Notes notes) {
+    Loss(DiscoveredCluster lineup, Server primary, FailoverManager lead, Notes notes) {
         this.lead = lead;
         this.lineup = lineup;
         this.primary = primary.sight();
@@ -35,15 +35,16 @@ final class Loss {
      * @param heirs the standbys of which one would be promoted
      */
     Claim of(List<Server> heirs, Databases databases) {
-        List<Sight.Sender> acknowledging =
-                primary.senders().stream().filter(Sight.Sender::acknowledges).toList();
+        List<ServerSnapshot.Sender> acknowledging =
+                primary.senders().stream().filter(ServerSnapshot.Sender::acknowledges).toList();
         List<String> away =
                 primary.commits()
                         .names()
-                        .beside(
+                        .namesExcept(
                                 Stream.concat(
                                                 Stream.of(name, primary.clusterName()),
-                                                primary.senders().stream().map(Sight.Sender::name))
+                                                primary.senders().stream()
+                                                        .map(ServerSnapshot.Sender::name))
                                         .toList());
         waiting(acknowledging.size(), away);
         unlogged(databases);
@@ -53,15 +54,17 @@ final class Loss {
                             "Any data that is not in a backup, a WAL archive or another copy would be lost.")
                     : Claim.unknown("What could be lost is unknown.");
         }
-        if (primary.commits().alone()) {
+        if (primary.commits().commitsAsynchronously()) {
             return asynchronous(heirs);
         }
         if (primary.commits().level() == null) {
             return unknown(
                     "this session's role, database or connection options override synchronous_commit and hide the server's value: run the check as another role, or in another database");
         }
-        List<Sight.Sender> others =
-                acknowledging.stream().filter(sender -> !isOfAnHeir(sender, heirs)).toList();
+        List<ServerSnapshot.Sender> others =
+                acknowledging.stream()
+                        .filter(sender -> !streamsToCandidate(sender, heirs))
+                        .toList();
         // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
         // if there are fewer other synchronous standbys than that.
         if (others.size() >= primary.commits().names().needed()) {
@@ -73,7 +76,10 @@ final class Loss {
                                 heir ->
                                         acknowledging.stream()
                                                 .filter(sender -> !others.contains(sender))
-                                                .anyMatch(sender -> heir.mayHave(primary, sender)))
+                                                .anyMatch(
+                                                        sender ->
+                                                                heir.mayStreamFrom(
+                                                                        primary, sender)))
                         .toList();
         // An older commit may be only on a standby that was synchronous then.
         if (holders.stream().noneMatch(this::isCurrent)) {
@@ -87,7 +93,7 @@ final class Loss {
      * Returns whether the WAL sender is known to stream to one of the promotion candidates, even if
      * it is unclear to which.
      */
-    private boolean isOfAnHeir(Sight.Sender sender, List<Server> heirs) {
+    private boolean streamsToCandidate(ServerSnapshot.Sender sender, List<Server> heirs) {
         List<Server> owners = owners(sender);
         return !owners.isEmpty()
                 && heirs.containsAll(owners)
@@ -96,11 +102,13 @@ final class Loss {
                                 .noneMatch(flow -> flow.sender().name().equals(sender.name())));
     }
 
-    private List<Server> owners(Sight.Sender sender) {
-        return lineup.standbys().stream().filter(one -> one.mayHave(primary, sender)).toList();
+    private List<Server> owners(ServerSnapshot.Sender sender) {
+        return lineup.standbys().stream()
+                .filter(one -> one.mayStreamFrom(primary, sender))
+                .toList();
     }
 
-    private boolean isAmbiguous(Sight.Sender sender) {
+    private boolean isAmbiguous(ServerSnapshot.Sender sender) {
         return owners(sender).stream().anyMatch(owner -> owner.possible().size() > 1);
     }
 
@@ -116,9 +124,9 @@ final class Loss {
         int needed = primary.commits().names().needed();
         String missing =
                 away.isEmpty() ? "" : " (not connected: %s)".formatted(Words.list(away, "and"));
-        if (!primary.commits().alone() && acknowledging < needed) {
+        if (!primary.commits().commitsAsynchronously() && acknowledging < needed) {
             notes.add(
-                    Defect.urgent(
+                    ReadinessFinding.urgent(
                             name,
                             "commits are blocked, because each waits for %s and %d can acknowledge it%s: start the standbys, or %s"
                                     .formatted(
@@ -134,9 +142,9 @@ final class Loss {
                 .unlogged()
                 .forEach(
                         (database, tables) ->
-                                notes.loss(
-                                        Defect.weak(
-                                                Defect.CLUSTER,
+                                notes.addDataLoss(
+                                        ReadinessFinding.weak(
+                                                ReadinessFinding.CLUSTER,
                                                 "database %s has %s, whose rows are not replicated: run alter table ... set logged, or accept the data loss"
                                                         .formatted(
                                                                 database,
@@ -147,7 +155,7 @@ final class Loss {
             List<String> some = databases.unseen().stream().limit(5).toList();
             int more = databases.unseen().size() - some.size();
             notes.unknown(
-                    Defect.CLUSTER,
+                    ReadinessFinding.CLUSTER,
                     "whether database %s%s has unlogged tables, which a failover empties: allow this role to connect there"
                             .formatted(
                                     Words.list(some, "or"),
@@ -158,8 +166,8 @@ final class Loss {
     private Claim asynchronous(List<Server> heirs) {
         boolean unnamed = primary.commits().names().needed() == 0;
         if (unnamed) {
-            notes.loss(
-                    Defect.weak(
+            notes.addDataLoss(
+                    ReadinessFinding.weak(
                             name,
                             "confirms commits before any standby has them, so a failover can lose them: "
                                     + lead.synchronousRemedy(lineup)));
@@ -169,8 +177,9 @@ final class Loss {
                         .formatted(name, lacks(heirs)));
     }
 
-    private Claim elsewhere(List<Sight.Sender> others, List<Server> heirs) {
-        String who = Words.list(others.stream().map(Sight.Sender::told).toList(), "and");
+    private Claim elsewhere(List<ServerSnapshot.Sender> others, List<Server> heirs) {
+        String who =
+                Words.list(others.stream().map(ServerSnapshot.Sender::description).toList(), "and");
         if (others.stream().anyMatch(this::isAmbiguous)) {
             return unknown(
                     "several standbys stream as %s, and neither their addresses nor their WAL positions show which one is synchronous: give each its own application_name"
@@ -185,8 +194,8 @@ final class Loss {
             return unknown(
                     "commits are confirmed by %s, which could not be queried".formatted(who));
         }
-        notes.loss(
-                Defect.weak(
+        notes.addDataLoss(
+                ReadinessFinding.weak(
                         name,
                         "confirms commits that are only on %s, which would not take over: make that standby fit to take over, or %s"
                                 .formatted(who, lead.voterRemedy())));
@@ -196,7 +205,8 @@ final class Loss {
     }
 
     private Claim synchronous(List<Server> holders, List<Server> heirs, Databases databases) {
-        long acknowledging = primary.senders().stream().filter(Sight.Sender::acknowledges).count();
+        long acknowledging =
+                primary.senders().stream().filter(ServerSnapshot.Sender::acknowledges).count();
         boolean eachHasAll =
                 acknowledging <= primary.commits().names().needed()
                         && holders.stream().allMatch(one -> one.synchronous() && isCurrent(one));
@@ -234,7 +244,8 @@ final class Loss {
     }
 
     private Claim unknown(String why) {
-        notes.unknown(Defect.CLUSTER, "whether confirmed commits could be lost, since " + why);
+        notes.unknown(
+                ReadinessFinding.CLUSTER, "whether confirmed commits could be lost, since " + why);
         return Claim.unknown("Whether confirmed commits could be lost is unknown.");
     }
 

@@ -4,8 +4,8 @@ import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.operations.readiness.Defect;
-import io.pgbaton.operations.readiness.KeptWal;
+import io.pgbaton.operations.readiness.ReadinessFinding;
+import io.pgbaton.operations.readiness.WalRetention;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +20,9 @@ final class Missing {
      *
      * @param named the servers listed in the connection string
      */
-    static void note(Lineup lineup, Lead lead, List<NodeAddress> named, Notes notes) {
-        Sights sights = lineup.sights();
+    static void recordFindings(
+            DiscoveredCluster lineup, FailoverManager lead, List<NodeAddress> named, Notes notes) {
+        ServerSnapshots sights = lineup.sights();
         Set<String> told = new HashSet<>();
         for (NodeAddress address : named) {
             String why = sights.unreached().get(address);
@@ -34,7 +35,7 @@ final class Missing {
         }
         List<String> present = Words.names(lineup.servers());
         for (ClusterSpec.Node member : lead.members()) {
-            NodeAddress address = ConnectionString.at(member.host(), member.port());
+            NodeAddress address = ConnectionString.addressOf(member.host(), member.port());
             String why = sights.unreached().get(address);
             if (why != null && !present.contains(member.name()) && !named.contains(address)) {
                 told.add(member.host());
@@ -46,22 +47,23 @@ final class Missing {
         }
         for (Streams.Flow flow : lineup.loose()) {
             if (!told.contains(flow.sender().address())) {
-                notes.unknown(Defect.CLUSTER, loose(lineup, flow));
+                notes.unknown(ReadinessFinding.CLUSTER, loose(lineup, flow));
             }
         }
         lineup.others()
                 .forEach(
                         other ->
                                 notes.add(
-                                        Defect.weak(
+                                        ReadinessFinding.weak(
                                                 other.address().node(),
                                                 "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
-        lineup.primaries().forEach(primary -> signs(primary, lineup, notes));
+        lineup.primaries().forEach(primary -> reportInactiveSlots(primary, lineup, notes));
     }
 
-    private static String loose(Lineup lineup, Streams.Flow flow) {
-        Sights sights = lineup.sights();
-        List<NodeAddress> guesses = Sights.guesses(flow.upstream(), flow.sender());
+    private static String loose(DiscoveredCluster lineup, Streams.Flow flow) {
+        ServerSnapshots sights = lineup.sights();
+        List<NodeAddress> guesses =
+                ServerSnapshots.possibleStandbyAddresses(flow.upstream(), flow.sender());
         NodeAddress tried =
                 guesses.stream()
                         .filter(sights.rejected()::contains)
@@ -69,7 +71,7 @@ final class Missing {
                         .orElse(guesses.getFirst());
         return "whether the standby %s could take over; it streams from %s, but could not be queried at %s (%s): %s"
                 .formatted(
-                        flow.sender().told(),
+                        flow.sender().description(),
                         lineup.name(flow.upstream()),
                         tried.node(),
                         sights.unreached().getOrDefault(tried, "another server responds there"),
@@ -82,14 +84,14 @@ final class Missing {
      * Reports the primary's inactive physical slots, which are the only sign of a standby that is
      * down.
      */
-    private static void signs(Server primary, Lineup lineup, Notes notes) {
+    private static void reportInactiveSlots(Server primary, DiscoveredCluster lineup, Notes notes) {
         // Patroni also keeps a slot on the primary for a standby that streams from another
         // standby.
         List<String> present =
                 lineup.standbys().stream()
                         .map(standby -> SlotNames.suffix(standby.name()))
                         .toList();
-        Sight sight = primary.sight();
+        ServerSnapshot sight = primary.sight();
         List<String> slots =
                 sight.fitness().wal().slots().stream()
                         .filter(
@@ -98,7 +100,7 @@ final class Missing {
                                                 && !sight.logicalSlots()
                                                         .names()
                                                         .contains(slot.name()))
-                        .map(KeptWal.Slot::name)
+                        .map(WalRetention.Slot::name)
                         .filter(slot -> !present.contains(slot))
                         .toList();
         if (!slots.isEmpty()) {

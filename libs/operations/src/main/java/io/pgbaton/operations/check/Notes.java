@@ -1,7 +1,7 @@
 package io.pgbaton.operations.check;
 
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 /** Collects a check's findings, and the things that it could not determine. Not thread-safe. */
 final class Notes {
 
-    private final List<Defect> defects = new ArrayList<>();
+    private final List<ReadinessFinding> defects = new ArrayList<>();
     private int losses;
-    private final List<Defect> unknown = new ArrayList<>();
+    private final List<ReadinessFinding> unknown = new ArrayList<>();
 
-    void add(Defect defect) {
+    void add(ReadinessFinding defect) {
         defects.add(defect);
     }
 
@@ -23,18 +23,18 @@ final class Notes {
      * Adds a finding about data loss, which is listed before all other findings of the same
      * severity.
      */
-    void loss(Defect defect) {
+    void addDataLoss(ReadinessFinding defect) {
         defects.add(losses++, defect);
     }
 
     /**
      * Records something that the check could not determine.
      *
-     * @param node the node's name, or {@link Defect#CLUSTER}
+     * @param node the node's name, or {@link ReadinessFinding#CLUSTER}
      * @param text what is unknown, why, and how to find it out
      */
     void unknown(String node, String text) {
-        unknown.add(Defect.weak(node, text));
+        unknown.add(ReadinessFinding.weak(node, text));
     }
 
     /** Returns the findings, most severe first. */
@@ -42,7 +42,7 @@ final class Notes {
         return grouped(
                 new Readiness(defects).defects(),
                 defect ->
-                        defect.weight() == Defect.Weight.WEAK
+                        defect.weight() == ReadinessFinding.Weight.WEAK
                                 ? CheckReport.Verdict.WARNING
                                 : CheckReport.Verdict.CRITICAL);
     }
@@ -53,11 +53,11 @@ final class Notes {
 
     /** Merges findings with the same text into one finding that lists all affected nodes. */
     private static List<CheckReport.Finding> grouped(
-            List<Defect> all, Function<Defect, CheckReport.Verdict> severity) {
+            List<ReadinessFinding> all, Function<ReadinessFinding, CheckReport.Verdict> severity) {
         return all.stream()
                 .collect(
                         Collectors.groupingBy(
-                                Defect::text, LinkedHashMap::new, Collectors.toList()))
+                                ReadinessFinding::text, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(
@@ -65,8 +65,11 @@ final class Notes {
                                 new CheckReport.Finding(
                                         severity.apply(same.getFirst()),
                                         same.stream()
-                                                .map(Defect::node)
-                                                .filter(node -> !node.equals(Defect.CLUSTER))
+                                                .map(ReadinessFinding::node)
+                                                .filter(
+                                                        node ->
+                                                                !node.equals(
+                                                                        ReadinessFinding.CLUSTER))
                                                 .distinct()
                                                 .toList(),
                                         same.getFirst().text()))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record PatroniAccess(@Nullable ServerAddress url, TlsFiles tls) {
 
     /** Returns whether certificates were given, in which case plain HTTP must not be used. */
-    boolean secured() {
+    boolean requiresTls() {
         return !tls.equals(TlsFiles.NONE);
     }
 

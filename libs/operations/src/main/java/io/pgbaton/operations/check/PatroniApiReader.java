@@ -8,7 +8,7 @@ import io.pgbaton.cluster.tls.CertificateFlaw;
 import io.pgbaton.connect.http.BoundedHttp;
 import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpResponse;
@@ -49,10 +49,10 @@ final class PatroniApiReader {
 
     private final BoundedHttp http;
     private final PatroniAccess access;
-    private final Sight any;
+    private final ServerSnapshot any;
     private final Map<String, Boolean> guarded = new ConcurrentHashMap<>();
 
-    private PatroniApiReader(BoundedHttp http, PatroniAccess access, Sight any) {
+    private PatroniApiReader(BoundedHttp http, PatroniAccess access, ServerSnapshot any) {
         this.http = http;
         this.access = access;
         this.any = any;
@@ -64,8 +64,8 @@ final class PatroniApiReader {
      * @param sights the servers that Patroni may be running; at least one, and the primary first,
      *     because a standby cluster has its own Patroni
      */
-    static LedByPatroni read(List<Sight> sights, PatroniAccess access) {
-        String scheme = access.secured() ? "https" : "http";
+    static PatroniManager read(List<ServerSnapshot> sights, PatroniAccess access) {
+        String scheme = access.requiresTls() ? "https" : "http";
         List<ServerAddress> apis =
                 access.url() != null
                         ? List.of(access.url())
@@ -75,7 +75,7 @@ final class PatroniApiReader {
                                 .map(host -> new ServerAddress(scheme, null, host, USUAL_PORT, ""))
                                 .toList();
         try (BoundedHttp http = new BoundedHttp(access.tls().context(), PATIENCE)) {
-            return new PatroniApiReader(http, access, sights.getFirst()).ask(apis);
+            return new PatroniApiReader(http, access, sights.getFirst()).queryCluster(apis);
         }
     }
 
@@ -83,14 +83,14 @@ final class PatroniApiReader {
      * Returns the hosts on which to try the API. For a server reached by Unix socket these include
      * its standbys, because its own address is unknown and the API may not listen on loopback.
      */
-    private static Stream<String> hosts(Sight sight) {
+    private static Stream<String> hosts(ServerSnapshot sight) {
         if (!UnixSockets.isDirectory(sight.address().host())) {
             return Stream.of(sight.address().host());
         }
         return Stream.concat(
                 Stream.of("localhost"),
                 sight.senders().stream()
-                        .filter(Sight.Sender::standby)
+                        .filter(ServerSnapshot.Sender::standby)
                         .flatMap(sender -> Stream.ofNullable(sender.address())));
     }
 
@@ -98,9 +98,12 @@ final class PatroniApiReader {
      * Reads the cluster's state from the first API that responds, and each member's state from that
      * member's own API.
      */
-    private LedByPatroni ask(List<ServerAddress> apis) {
+    private PatroniManager queryCluster(List<ServerAddress> apis) {
         List<Greeting> greetings =
-                List.copyOf(Visits.each(apis, apis.size(), one -> greet(one, "")).values());
+                List.copyOf(
+                        ReadOnlyQueries.mapConcurrently(
+                                        apis, apis.size(), one -> recordMemberState(one, ""))
+                                .values());
         Greeting best =
                 Stream.concat(
                                 greetings.stream().filter(one -> one.problem() == null),
@@ -113,10 +116,10 @@ final class PatroniApiReader {
         try {
             JsonNode config = get(best.api(), "/config");
             PatroniState state = PatroniState.ofApi(get(best.api(), "/cluster"), config);
-            return new LedByPatroni(
+            return new PatroniManager(
                     any.clusterName(),
                     state,
-                    greetMembers(state),
+                    queryMembers(state),
                     Map.copyOf(guarded),
                     config.path("ttl").asLong(USUAL_TTL),
                     config.path("maximum_lag_on_failover").asLong(USUAL_LAG));
@@ -129,13 +132,16 @@ final class PatroniApiReader {
      * Queries each remaining member's API, and returns the error for each one that does not
      * respond.
      */
-    private Map<String, String> greetMembers(PatroniState state) {
+    private Map<String, String> queryMembers(PatroniState state) {
         List<PatroniMember> rest =
                 state.members().values().stream()
                         .filter(member -> !guarded.containsKey(member.name()))
                         .toList();
         Map<String, String> problems = new HashMap<>();
-        Visits.each(rest, rest.size() + 1, member -> greet(member.api(), member.name()))
+        ReadOnlyQueries.mapConcurrently(
+                        rest,
+                        rest.size() + 1,
+                        member -> recordMemberState(member.api(), member.name()))
                 .forEach(
                         (member, greeting) -> {
                             if (greeting.problem() != null) {
@@ -152,7 +158,7 @@ final class PatroniApiReader {
      *
      * @param member the member's name, which older versions of Patroni do not report
      */
-    private Greeting greet(ServerAddress api, String member) {
+    private Greeting recordMemberState(ServerAddress api, String member) {
         try {
             JsonNode own = get(api, "/patroni");
             // A host may have members of several clusters.
@@ -172,7 +178,7 @@ final class PatroniApiReader {
                 ServerAddress https =
                         new ServerAddress("https", api.login(), api.host(), api.port(), api.rest());
                 if (speaksTls(https)) {
-                    return greet(https, member);
+                    return recordMemberState(https, member);
                 }
             }
             return new Greeting(api, e.getMessage(), listening);
@@ -190,11 +196,11 @@ final class PatroniApiReader {
         }
     }
 
-    private LedByPatroni unasked(String why) {
-        return new LedByPatroni(
+    private PatroniManager unasked(String why) {
+        return new PatroniManager(
                 any.clusterName(),
                 null,
-                Map.of(Defect.CLUSTER, why),
+                Map.of(ReadinessFinding.CLUSTER, why),
                 Map.of(),
                 USUAL_TTL,
                 USUAL_LAG);
@@ -208,7 +214,7 @@ final class PatroniApiReader {
     private JsonNode get(ServerAddress api, String path) throws IOException {
         HttpResponse<byte[]> answer;
         try {
-            answer = http.send(api.at(path), request -> request, PATIENCE).get();
+            answer = http.send(api.withPath(path), request -> request, PATIENCE).get();
         } catch (ExecutionException e) {
             throw new IOException(access.explain(api, e.getCause()), e.getCause());
         } catch (InterruptedException e) {

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state Patroni's view of the cluster; null if its API could not be queried
  */
-record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
+record PatroniSynchronousMode(@Nullable PatroniState state, DiscoveredCluster lineup) {
 
     /**
      * Returns why commits would hang after the standby's promotion, if they would. In strict mode a
      * new primary confirms no commit until a standby streams from it.
      */
-    Optional<WriteBlocker> blocksWrites(Server heir) {
-        Sight primary = lineup.primaries().getFirst().sight();
+    Optional<WriteBlocker> findWriteBlocker(Server heir) {
+        ServerSnapshot primary = lineup.primaries().getFirst().sight();
         List<Streams.Flow> others =
                 Stream.concat(
                                 lineup.standbys().stream()
@@ -29,11 +29,11 @@ record PatroniSynchronousMode(@Nullable PatroniState state, Lineup lineup) {
                                         .flatMap(other -> Stream.ofNullable(other.stream())),
                                 lineup.loose().stream())
                         .toList();
-        if (!heir.sight().commits().waitsIfNamed()) {
+        if (!heir.sight().commits().syncCommitMayWait()) {
             return Optional.empty();
         }
         if (state == null) {
-            return others.isEmpty() && !primary.commits().alone()
+            return others.isEmpty() && !primary.commits().commitsAsynchronously()
                     ? Optional.of(
                             new WriteBlocker(
                                     false,

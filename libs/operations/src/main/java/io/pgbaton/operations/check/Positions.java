@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * WAL positions, in bytes, that show which row of {@code pg_stat_replication} can belong to which
  * standby. The order of the reads makes them comparable under load: first the rows (in the {@link
- * Sight}s), then each standby's own position, then the position sent for each row.
+ * ServerSnapshot}s), then each standby's own position, then the position sent for each row.
  *
  * @param held the end of each standby's WAL, by server id
  * @param sent the position that each WAL sender has sent, by the upstream's server id and the
@@ -32,24 +32,32 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
             "select pid, sent_lsn - '0/0' as sent from pg_stat_replication where state = 'streaming' and sent_lsn is not null";
 
     /** Reads the positions from the given servers, skipping any that no longer respond. */
-    static Positions read(Visits visits, List<Sight> sights) {
+    static Positions read(ReadOnlyQueries visits, List<ServerSnapshot> sights) {
         Map<String, Long> held =
                 fromEach(
                         visits,
-                        sights.stream().filter(Sight::standby).toList(),
+                        sights.stream().filter(ServerSnapshot::standby).toList(),
                         session ->
                                 Long.valueOf(
                                         String.valueOf(
-                                                session.query("select " + OWN, Visits.PATIENCE)
+                                                session.query(
+                                                                "select " + OWN,
+                                                                ReadOnlyQueries.PATIENCE)
                                                         .single())));
-        List<Sight> upstreams = sights.stream().filter(one -> one.senders().size() > 1).toList();
+        List<ServerSnapshot> upstreams =
+                sights.stream().filter(one -> one.senders().size() > 1).toList();
         return new Positions(held, fromEach(visits, upstreams, Positions::sent));
     }
 
     private static <T> Map<String, T> fromEach(
-            Visits visits, List<Sight> sights, Visits.Question<T> question) {
+            ReadOnlyQueries visits,
+            List<ServerSnapshot> sights,
+            ReadOnlyQueries.Question<T> question) {
         Map<String, T> values = new HashMap<>();
-        Visits.each(sights, sights.size() + 1, sight -> visits.at(sight.address(), question))
+        ReadOnlyQueries.mapConcurrently(
+                        sights,
+                        sights.size() + 1,
+                        sight -> visits.queryServer(sight.address(), question))
                 .forEach(
                         (sight, answer) -> {
                             if (answer.value() != null) {
@@ -60,7 +68,7 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
     }
 
     private static Map<Integer, Long> sent(Session session) throws NodeException {
-        Rows rows = session.query(SENT, Visits.PATIENCE);
+        Rows rows = session.query(SENT, ReadOnlyQueries.PATIENCE);
         Map<Integer, Long> sent = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
             sent.put(
@@ -71,17 +79,17 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
     }
 
     /** Returns the latest WAL position that the server has reported for itself. */
-    long of(Sight server) {
+    long of(ServerSnapshot server) {
         return held.getOrDefault(server.id(), server.position());
     }
 
     /** Returns whether the stream's receiver had confirmed WAL that this standby does not have. */
-    boolean lacksConfirmed(Sight standby, Streams.Flow flow) {
+    boolean lacksConfirmed(ServerSnapshot standby, Streams.Flow flow) {
         return held.getOrDefault(standby.id(), Long.MAX_VALUE) < flow.sender().flushed();
     }
 
     /** Returns whether this standby had more WAL than was ever sent on the stream. */
-    boolean hasMoreThanSent(Sight standby, Streams.Flow flow) {
+    boolean hasMoreThanSent(ServerSnapshot standby, Streams.Flow flow) {
         return held.getOrDefault(standby.id(), 0L)
                 > sent.getOrDefault(flow.upstream().id(), Map.of())
                         .getOrDefault(flow.sender().pid(), Long.MAX_VALUE);

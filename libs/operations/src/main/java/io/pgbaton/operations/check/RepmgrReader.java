@@ -35,7 +35,7 @@ final class RepmgrReader {
               from repmgr.nodes n left join repmgr.nodes u on u.node_id = n.upstream_node_id order by n.node_id\
             """;
 
-    private final Visits visits;
+    private final ReadOnlyQueries visits;
 
     /**
      * The name of repmgr's database; empty if it may be one of the databases that could not be
@@ -43,7 +43,7 @@ final class RepmgrReader {
      */
     private final String database;
 
-    private RepmgrReader(Visits visits, String database) {
+    private RepmgrReader(ReadOnlyQueries visits, String database) {
         this.visits = visits;
         this.database = database;
     }
@@ -52,9 +52,10 @@ final class RepmgrReader {
      * Returns a reader if repmgr's extension, sessions or library indicate that the cluster uses
      * it.
      */
-    static Optional<RepmgrReader> among(Visits visits, List<Sight> sights, Databases databases) {
+    static Optional<RepmgrReader> detect(
+            ReadOnlyQueries visits, List<ServerSnapshot> sights, Databases databases) {
         boolean loaded =
-                sights.stream().anyMatch(sight -> sight.marks().contains(LedByRepmgr.NAME));
+                sights.stream().anyMatch(sight -> sight.marks().contains(RepmgrManager.NAME));
         return Optional.ofNullable(databases.repmgr())
                 .or(
                         () ->
@@ -63,8 +64,8 @@ final class RepmgrReader {
                                         .filter(
                                                 visitor ->
                                                         visitor.application()
-                                                                .equals(LedByRepmgr.NAME))
-                                        .map(Sight.Visitor::database)
+                                                                .equals(RepmgrManager.NAME))
+                                        .map(ServerSnapshot.Visitor::database)
                                         .findFirst())
                 .or(
                         () ->
@@ -79,10 +80,10 @@ final class RepmgrReader {
      *
      * @param first the server from which {@code repmgr.nodes} is read
      */
-    LedByRepmgr read(Sight first, Discovery discovery) {
-        List<LedByRepmgr.Registration> nodes = registrations(first);
-        Sights sights =
-                discovery.from(
+    RepmgrManager read(ServerSnapshot first, Discovery discovery) {
+        List<RepmgrManager.Registration> nodes = registrations(first);
+        ServerSnapshots sights =
+                discovery.discoverFrom(
                         nodes.stream()
                                 .filter(node -> !node.witness())
                                 .flatMap(node -> Stream.ofNullable(node.address()))
@@ -90,9 +91,10 @@ final class RepmgrReader {
         Set<String> witnesses =
                 nodes.stream()
                         .filter(node -> node.witness() && node.active() && isUp(node.address()))
-                        .map(LedByRepmgr.Registration::name)
+                        .map(RepmgrManager.Registration::name)
                         .collect(Collectors.toSet());
-        return new LedByRepmgr(nodes, daemons(Lineup.own(sights)), witnesses);
+        return new RepmgrManager(
+                nodes, daemons(DiscoveredCluster.selectMajorityCluster(sights)), witnesses);
     }
 
     /**
@@ -103,17 +105,17 @@ final class RepmgrReader {
         if (witness == null) {
             return false;
         }
-        Visits.Answer<Boolean> answer = visits.at(witness, database, _ -> true);
+        ReadOnlyQueries.Answer<Boolean> answer = visits.queryServer(witness, database, _ -> true);
         return answer.value() != null || answer.rejected();
     }
 
     /** Returns the rows of {@code repmgr.nodes}, or an empty list if the table cannot be read. */
-    private List<LedByRepmgr.Registration> registrations(Sight sight) {
-        List<LedByRepmgr.Registration> nodes = new ArrayList<>();
+    private List<RepmgrManager.Registration> registrations(ServerSnapshot sight) {
+        List<RepmgrManager.Registration> nodes = new ArrayList<>();
         Rows rows = ask(sight, NODES).orElse(new Rows(List.of(), List.of()));
         for (int row = 0; row < rows.size(); row++) {
             nodes.add(
-                    new LedByRepmgr.Registration(
+                    new RepmgrManager.Registration(
                             String.valueOf(rows.get(row, "name")),
                             String.valueOf(rows.get(row, "type")),
                             String.valueOf(rows.get(row, "upstream")),
@@ -129,7 +131,7 @@ final class RepmgrReader {
      * Returns the address in a node's conninfo, or null if the conninfo is invalid or only refers
      * to a service file on the cluster's hosts.
      */
-    private static @Nullable NodeAddress address(String conninfo, Sight beside) {
+    private static @Nullable NodeAddress address(String conninfo, ServerSnapshot beside) {
         Map<String, String> said;
         try {
             said = Keywords.of(conninfo);
@@ -141,15 +143,15 @@ final class RepmgrReader {
             return null;
         }
         String port = said.getOrDefault("port", "");
-        return ConnectionString.at(
+        return ConnectionString.addressOf(
                 host.isEmpty() || UnixSockets.isDirectory(host) ? beside.address().host() : host,
                 port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT);
     }
 
     /** Returns the state of repmgrd by server id, for the servers where it can be determined. */
-    private Map<String, LedByRepmgr.Daemon> daemons(List<Sight> sights) {
-        Map<String, LedByRepmgr.Daemon> daemons = new HashMap<>();
-        Visits.each(sights, sights.size(), this::daemon)
+    private Map<String, RepmgrManager.Daemon> daemons(List<ServerSnapshot> sights) {
+        Map<String, RepmgrManager.Daemon> daemons = new HashMap<>();
+        ReadOnlyQueries.mapConcurrently(sights, sights.size(), this::daemon)
                 .forEach(
                         (sight, daemon) ->
                                 daemon.ifPresent(known -> daemons.put(sight.id(), known)));
@@ -160,35 +162,37 @@ final class RepmgrReader {
      * Returns the state of repmgrd on one server. A running repmgrd always has a session in
      * repmgr's database.
      */
-    private Optional<LedByRepmgr.Daemon> daemon(Sight sight) {
+    private Optional<RepmgrManager.Daemon> daemon(ServerSnapshot sight) {
         if (!database.isEmpty()
                 && sight.visitors().stream()
                         .noneMatch(visitor -> visitor.database().equals(database))) {
-            return Optional.of(LedByRepmgr.Daemon.STOPPED);
+            return Optional.of(RepmgrManager.Daemon.STOPPED);
         }
         return ask(sight, DAEMON)
                 .map(
                         rows -> {
                             if (!"t".equals(rows.get(0, "runs"))) {
-                                return LedByRepmgr.Daemon.STOPPED;
+                                return RepmgrManager.Daemon.STOPPED;
                             }
                             return "t".equals(rows.get(0, "paused"))
-                                    ? LedByRepmgr.Daemon.PAUSED
-                                    : LedByRepmgr.Daemon.RUNS;
+                                    ? RepmgrManager.Daemon.PAUSED
+                                    : RepmgrManager.Daemon.RUNS;
                         });
     }
 
-    private Optional<Rows> ask(Sight sight, String sql) {
+    private Optional<Rows> ask(ServerSnapshot sight, String sql) {
         if (database.isEmpty()) {
             return Optional.empty();
         }
         Optional<Rows> rows =
-                visits.<Optional<Rows>>at(
+                visits.<Optional<Rows>>queryServer(
                                 sight.address(),
                                 database,
                                 session ->
-                                        session.query(MAY, Visits.PATIENCE).isTrue()
-                                                ? Optional.of(session.query(sql, Visits.PATIENCE))
+                                        session.query(MAY, ReadOnlyQueries.PATIENCE).isTrue()
+                                                ? Optional.of(
+                                                        session.query(
+                                                                sql, ReadOnlyQueries.PATIENCE))
                                                 : Optional.empty())
                         .value();
         return Objects.requireNonNullElse(rows, Optional.empty());

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Server(
         String name,
-        Sight sight,
+        ServerSnapshot sight,
         Streams.@Nullable Flow stream,
         List<Streams.Flow> possible,
         @Nullable Long behind) {
@@ -22,7 +22,7 @@ record Server(
     /**
      * Returns whether the given WAL sender of the upstream server may be streaming to this server.
      */
-    boolean mayHave(Sight upstream, Sight.Sender sender) {
+    boolean mayStreamFrom(ServerSnapshot upstream, ServerSnapshot.Sender sender) {
         return possible.stream()
                 .anyMatch(
                         flow ->
@@ -33,7 +33,7 @@ record Server(
     /** Returns whether this server is known to be a synchronous standby of its upstream. */
     boolean synchronous() {
         return stream != null
-                && !stream.upstream().commits().alone()
+                && !stream.upstream().commits().commitsAsynchronously()
                 && possible.stream().allMatch(flow -> flow.sender().acknowledges());
     }
 

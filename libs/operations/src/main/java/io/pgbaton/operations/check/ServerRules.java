@@ -8,7 +8,7 @@ import io.pgbaton.cluster.spec.Reads;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.operations.readiness.AllowedDifferences;
 import io.pgbaton.operations.readiness.DatabaseUsage;
-import io.pgbaton.operations.readiness.Keeper;
+import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeFitness;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.Readiness;
@@ -35,8 +35,8 @@ final class ServerRules {
 
     private static final Path NOWHERE = Path.of("/");
 
-    private final Lineup lineup;
-    private final Lead lead;
+    private final DiscoveredCluster lineup;
+    private final FailoverManager lead;
     private final Comparison comparison;
 
     /** The roles that the standbys use for replication. */
@@ -47,26 +47,27 @@ final class ServerRules {
      *
      * @param allowed the differences that the command line declares as intended
      */
-    record Comparison(List<String> allowed, Function<Lineup, DatabaseUsage.Source> usage) {
+    record Comparison(
+            List<String> allowed, Function<DiscoveredCluster, DatabaseUsage.Source> usage) {
 
         /**
          * Returns a comparison that queries the primary's databases with the check's own login, if
          * a difference requires that.
          */
-        static Comparison of(Visits visits, List<String> allowed) {
+        static Comparison of(ReadOnlyQueries visits, List<String> allowed) {
             return new Comparison(
                     allowed,
                     lineup ->
                             (_, database) -> read(visits, lineup.primaries().getFirst(), database));
         }
 
-        private static DatabaseUsage read(Visits visits, Server primary, String database)
+        private static DatabaseUsage read(ReadOnlyQueries visits, Server primary, String database)
                 throws NodeException {
-            Visits.Answer<DatabaseUsage> answer =
-                    visits.at(
+            ReadOnlyQueries.Answer<DatabaseUsage> answer =
+                    visits.queryServer(
                             primary.sight().address(),
                             database,
-                            session -> DatabaseUsage.read(session, Visits.PATIENCE));
+                            session -> DatabaseUsage.read(session, ReadOnlyQueries.PATIENCE));
             DatabaseUsage usage = answer.value();
             if (usage == null) {
                 throw Objects.requireNonNull(answer.failure());
@@ -75,11 +76,11 @@ final class ServerRules {
         }
     }
 
-    ServerRules(Lineup lineup, Lead lead, Comparison comparison) {
+    ServerRules(DiscoveredCluster lineup, FailoverManager lead, Comparison comparison) {
         this.comparison = comparison;
         this.lineup = lineup;
         this.lead = lead;
-        receivers().map(Sight.Receiver::user).forEach(roles::add);
+        receivers().map(ServerSnapshot.Receiver::user).forEach(roles::add);
     }
 
     /** Builds a synthetic cluster spec with the values that the readiness rules need. */
@@ -87,7 +88,8 @@ final class ServerRules {
         String scope = lead.scope();
         String user = roles.isEmpty() ? "" : roles.first();
         ClusterSpec.Role nobody = new ClusterSpec.Role("", NOWHERE);
-        String sslmode = receivers().map(Sight.Receiver::sslmode).findFirst().orElse("prefer");
+        String sslmode =
+                receivers().map(ServerSnapshot.Receiver::sslmode).findFirst().orElse("prefer");
         return new ClusterSpec(
                 "checked",
                 scope == null ? ClusterSpec.Engine.STREAMING : ClusterSpec.Engine.PATRONI,
@@ -133,7 +135,7 @@ final class ServerRules {
      *
      * @param resolver resolves a host name to its address; returns empty if it has none
      */
-    Readiness judge(Function<String, Optional<InetAddress>> resolver, Instant now, Notes notes) {
+    Readiness evaluate(Function<String, Optional<InetAddress>> resolver, Instant now, Notes notes) {
         boolean oneRole = roles.size() == 1 && !roles.first().isEmpty();
         Map<String, NodeFitness> nodes = new TreeMap<>();
         for (Server server : lineup.servers()) {
@@ -144,17 +146,18 @@ final class ServerRules {
                     oneRole
                             && (server.sight().receiver() != null
                                     || server.sight().senders().stream()
-                                            .anyMatch(Sight.Sender::standby));
+                                            .anyMatch(ServerSnapshot.Sender::standby));
             nodes.put(
                     server.name(),
-                    fitness.from(source(server, resolver), forThatRole ? fitness.hba() : null));
+                    fitness.withAddressAndRules(
+                            clientAddress(server, resolver), forThatRole ? fitness.hba() : null));
             if (!server.sight().filesRead()) {
                 notes.unknown(
                         server.name(),
                         "whether it could restart with its current configuration files, which only a superuser can read");
             }
         }
-        Keeper keeper = lead.scope() == null ? Keeper.OTHERS : Keeper.PATRONI;
+        ManagedBy keeper = lead.scope() == null ? ManagedBy.OTHERS : ManagedBy.PATRONI;
         Map<String, NodeProfile> profiles = new TreeMap<>();
         nodes.forEach((name, fitness) -> profiles.put(name, fitness.profile()));
         Readiness readiness =
@@ -188,7 +191,8 @@ final class ServerRules {
     }
 
     /** Returns the client address that the server would have when it streams from another node. */
-    private InetAddress source(Server server, Function<String, Optional<InetAddress>> resolver) {
+    private InetAddress clientAddress(
+            Server server, Function<String, Optional<InetAddress>> resolver) {
         Streams.Flow stream = server.stream();
         String seen = stream == null ? null : stream.sender().address();
         InetAddress own = server.sight().fitness().address();
@@ -196,7 +200,7 @@ final class ServerRules {
             return InetAddress.ofLiteral(seen);
         }
         // The address that its standbys use is on the replication network.
-        return lineup.calledBy(server)
+        return lineup.hostsUsedByStandbys(server)
                 .findFirst()
                 .or(
                         () ->
@@ -208,7 +212,7 @@ final class ServerRules {
                 .orElse(own);
     }
 
-    private Stream<Sight.Receiver> receivers() {
+    private Stream<ServerSnapshot.Receiver> receivers() {
         return lineup.standbys().stream()
                 .flatMap(standby -> Stream.ofNullable(standby.sight().receiver()));
     }

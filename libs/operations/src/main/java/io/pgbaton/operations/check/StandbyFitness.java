@@ -1,8 +1,8 @@
 package io.pgbaton.operations.check;
 
-import io.pgbaton.operations.readiness.Defect;
 import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,9 @@ final class StandbyFitness {
      * Returns why the standby cannot take over, if it cannot. Uses the same limits as pgbaton's own
      * switchovers.
      */
-    static Optional<Hindrance> hindrance(Server standby, Readiness readiness) {
-        Sight sight = standby.sight();
-        Sight.Receiver receiver = sight.receiver();
+    static Optional<Hindrance> promotionBlocker(Server standby, Readiness readiness) {
+        ServerSnapshot sight = standby.sight();
+        ServerSnapshot.Receiver receiver = sight.receiver();
         Long behind = standby.behind();
         if (behind == null) {
             return Optional.of(
@@ -66,26 +66,27 @@ final class StandbyFitness {
                             "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
         }
         return readiness
-                .against(standby.name())
+                .promotionBlockers(standby.name())
                 .map(_ -> new Hindrance("has a critical finding", null));
     }
 
     /**
      * Records what would be worse once the standby is the primary, even though clients could write.
      */
-    static void afterwards(Server heir, Lineup lineup, Lead lead, Notes notes) {
-        Sight primary = lineup.primaries().getFirst().sight();
+    static void recordPromotionRisks(
+            Server heir, DiscoveredCluster lineup, FailoverManager lead, Notes notes) {
+        ServerSnapshot primary = lineup.primaries().getFirst().sight();
         LogicalSlots.noteMissing(primary, heir, lead, notes);
         if (lead.leavesSettings()
-                && heir.sight().commits().alone()
-                && !primary.commits().alone()
+                && heir.sight().commits().commitsAsynchronously()
+                && !primary.commits().commitsAsynchronously()
                 && lineup.standbys().size() + lineup.loose().size()
                         > primary.commits().names().needed()) {
             notes.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             heir.name(),
                             "would not wait for any standby once it is promoted, unlike the primary: "
-                                    + (heir.sight().commits().waitsIfNamed()
+                                    + (heir.sight().commits().syncCommitMayWait()
                                             ? "list the other nodes in its synchronous_standby_names"
                                             : "set synchronous_commit = on there, and list the other nodes in its synchronous_standby_names")));
         }

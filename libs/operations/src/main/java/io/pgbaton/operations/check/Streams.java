@@ -25,24 +25,26 @@ import java.util.function.Predicate;
 record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flow> loose) {
 
     /** A replication stream, as reported by the upstream server. */
-    record Flow(Sight upstream, Sight.Sender sender) {}
+    record Flow(ServerSnapshot upstream, ServerSnapshot.Sender sender) {}
 
-    static Streams among(Sights sights) {
+    static Streams among(ServerSnapshots sights) {
         List<Flow> all = new ArrayList<>();
-        for (Sight sight : sights.all()) {
+        for (ServerSnapshot sight : sights.all()) {
             sight.senders().stream()
-                    .filter(Sight.Sender::standby)
+                    .filter(ServerSnapshot.Sender::standby)
                     .forEach(sender -> all.add(new Flow(sight, sender)));
         }
         Map<String, List<Flow>> open = new LinkedHashMap<>();
-        for (Sight standby : sights.all()) {
-            Sight.Receiver receiver = standby.receiver();
+        for (ServerSnapshot standby : sights.all()) {
+            ServerSnapshot.Receiver receiver = standby.receiver();
             if (receiver != null && receiver.streams()) {
                 open.put(standby.id(), new ArrayList<>(candidates(sights, standby, receiver, all)));
             }
         }
         Map<String, Flow> of = new HashMap<>();
-        for (Optional<String> next = settled(open); next.isPresent(); next = settled(open)) {
+        for (Optional<String> next = findUniqueMatch(open);
+                next.isPresent();
+                next = findUniqueMatch(open)) {
             Flow flow = Objects.requireNonNull(open.remove(next.get())).getFirst();
             of.put(next.get(), flow);
             open.values().forEach(others -> others.remove(flow));
@@ -69,7 +71,7 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
      * Finds a standby that has exactly one candidate stream, which is not also the only candidate
      * of another standby.
      */
-    private static Optional<String> settled(Map<String, List<Flow>> open) {
+    private static Optional<String> findUniqueMatch(Map<String, List<Flow>> open) {
         return open.entrySet().stream()
                 .filter(entry -> entry.getValue().size() == 1)
                 .filter(entry -> Collections.frequency(open.values(), entry.getValue()) == 1)
@@ -78,9 +80,12 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
     }
 
     private static List<Flow> candidates(
-            Sights sights, Sight standby, Sight.Receiver receiver, List<Flow> all) {
-        Optional<Sight> upstream =
-                Sights.upstreams(standby, receiver).stream()
+            ServerSnapshots sights,
+            ServerSnapshot standby,
+            ServerSnapshot.Receiver receiver,
+            List<Flow> all) {
+        Optional<ServerSnapshot> upstream =
+                ServerSnapshots.upstreams(standby, receiver).stream()
                         .flatMap(address -> sights.at(address).stream())
                         .findFirst();
         List<Flow> fitting =
@@ -100,7 +105,7 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
         boolean supported =
                 upstream.isPresent()
                         || fitting.stream().anyMatch(fromItsHost)
-                        || (fitting.size() == 1 && named(standby, receiver));
+                        || (fitting.size() == 1 && hasSlotOrCustomName(standby, receiver));
         return supported ? preferring(fitting, fromItsHost) : List.of();
     }
 
@@ -112,12 +117,14 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
      * Returns whether the standby uses a replication slot or a non-default {@code
      * application_name}.
      */
-    private static boolean named(Sight standby, Sight.Receiver receiver) {
+    private static boolean hasSlotOrCustomName(
+            ServerSnapshot standby, ServerSnapshot.Receiver receiver) {
         return !receiver.slot().isEmpty()
                 || !List.of("walreceiver", standby.clusterName()).contains(receiver.name());
     }
 
-    private static boolean comesFrom(Sight.Sender sender, Sight standby, Sights sights) {
+    private static boolean comesFrom(
+            ServerSnapshot.Sender sender, ServerSnapshot standby, ServerSnapshots sights) {
         String address = sender.address();
         return address != null
                 && !Hosts.loopback(address)

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.check;
 
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /** Determines whether promoting one of the fit standbys would restore writes. Performs no I/O. */
 final class Succession {
 
-    private final Lead lead;
+    private final FailoverManager lead;
     private final List<Server> heirs;
     private final Map<String, WriteBlocker> blockers = new LinkedHashMap<>();
 
@@ -20,12 +20,12 @@ final class Succession {
      *
      * @param heirs the standbys that could be promoted
      */
-    Succession(Lineup lineup, Lead lead, List<Server> heirs) {
+    Succession(DiscoveredCluster lineup, FailoverManager lead, List<Server> heirs) {
         this.lead = lead;
         this.heirs = heirs;
         heirs.forEach(
                 heir ->
-                        lead.blocksWrites(heir, lineup)
+                        lead.findWriteBlocker(heir, lineup)
                                 .ifPresent(blocker -> blockers.put(heir.name(), blocker)));
     }
 
@@ -55,10 +55,12 @@ final class Succession {
                 (name, blocker) -> {
                     String text = blocker.cause() + "; " + blocker.remedy();
                     if (blocker.certain()) {
-                        notes.loss(
-                                new Defect(
+                        notes.addDataLoss(
+                                new ReadinessFinding(
                                         name,
-                                        critical ? Defect.Weight.UNFIT : Defect.Weight.WEAK,
+                                        critical
+                                                ? ReadinessFinding.Weight.UNFIT
+                                                : ReadinessFinding.Weight.WEAK,
                                         "its promotion would not restore writes: " + text));
                     } else {
                         notes.unknown(name, "whether its promotion would restore writes: " + text);
@@ -72,7 +74,7 @@ final class Succession {
      *
      * @param automatic whether the failover manager would promote a standby
      */
-    Claim writes(CheckReport.Answer automatic) {
+    Claim writesResumeClaim(CheckReport.Answer automatic) {
         if (successors().isEmpty()) {
             String first = blocked().getFirst();
             return Claim.no(

@@ -45,7 +45,7 @@ record SynchronousNames(int needed, List<String> names) {
     }
 
     /** Returns the listed standby names that are not among the given ones. */
-    List<String> beside(Collection<String> present) {
+    List<String> namesExcept(Collection<String> present) {
         return names.stream()
                 .filter(name -> !name.equals(ANYBODY))
                 .filter(name -> present.stream().noneMatch(name::equalsIgnoreCase))

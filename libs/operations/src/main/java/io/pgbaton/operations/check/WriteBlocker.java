@@ -18,7 +18,7 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
      * @param follows whether another standby would be repointed to the new primary
      */
     static Optional<WriteBlocker> ofOwnSettings(
-            Server heir, Lineup lineup, Predicate<Server> follows) {
+            Server heir, DiscoveredCluster lineup, Predicate<Server> follows) {
         return worse(readOnly(heir), synchronousNames(heir, lineup, follows));
     }
 
@@ -45,16 +45,16 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
     }
 
     private static Optional<WriteBlocker> synchronousNames(
-            Server heir, Lineup lineup, Predicate<Server> follows) {
-        Sight.Commits commits = heir.sight().commits();
-        if (commits.alone()) {
+            Server heir, DiscoveredCluster lineup, Predicate<Server> follows) {
+        ServerSnapshot.Commits commits = heir.sight().commits();
+        if (commits.commitsAsynchronously()) {
             return Optional.empty();
         }
         SynchronousNames names = commits.names();
         List<Server> listed =
                 lineup.standbys().stream()
                         .filter(other -> !other.name().equals(heir.name()))
-                        .filter(other -> names.counts(other.sight().streamsAs()))
+                        .filter(other -> names.counts(other.sight().upstreamApplicationName()))
                         .filter(other -> !"remote_apply".equals(commits.level()) || applies(other))
                         .filter(follows)
                         .toList();

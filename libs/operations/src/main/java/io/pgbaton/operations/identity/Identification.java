@@ -62,7 +62,7 @@ public final class Identification {
             String name, Supplier<@Nullable StartToken> token, boolean recovering) {
         ClusterSpec.Node node = known.declared().nodeOrThrow(name);
         try (Server candidate = connector.open(node.address())) {
-            IdentityResult byAddress = byAddress(node, candidate.facts());
+            IdentityResult byAddress = identifyByAddress(node, candidate.facts());
             return byAddress != null ? byAddress : byProof(name, candidate, token, recovering);
         } catch (NodeException e) {
             return new Unreachable(e);
@@ -71,7 +71,7 @@ public final class Identification {
 
     /** Returns whether a node's identified server accepts a session from this process. */
     public boolean reaches(String node) {
-        try (Server server = identified(node)) {
+        try (Server server = connectToIdentified(node)) {
             return server != null;
         }
     }
@@ -80,7 +80,7 @@ public final class Identification {
      * Identifies or rejects the server without consulting other nodes. Returns null if a proof is
      * needed.
      */
-    private @Nullable IdentityResult byAddress(ClusterSpec.Node node, ServerFacts facts) {
+    private @Nullable IdentityResult identifyByAddress(ClusterSpec.Node node, ServerFacts facts) {
         String name = node.name();
         if (known.isRecorded(name, facts)) {
             return new Identified(facts, Proof.SAME_SERVER);
@@ -91,11 +91,11 @@ public final class Identification {
         }
         ClusterSpec.Node before = known.effective(node);
         if (before.equals(node)) {
-            return known.objection(name, facts).isEmpty()
+            return known.rejectionReason(name, facts).isEmpty()
                     ? new Identified(facts, Proof.SAME_ADDRESS)
                     : null;
         }
-        try (Server previous = identified(name)) {
+        try (Server previous = connectToIdentified(name)) {
             if (previous == null) {
                 return null;
             }
@@ -115,12 +115,12 @@ public final class Identification {
         ServerFacts facts = candidate.facts();
         Witness witness =
                 node.equals(known.topology().primary())
-                        ? standbys(candidate)
-                        : primary(node, candidate);
+                        ? evidenceFromStandbys(candidate)
+                        : evidenceFromPrimary(node, candidate);
         if (witness.objection() != null) {
             return new Rejected(facts, witness.objection(), false);
         }
-        Optional<String> unarmed = known.unarmed(node, facts);
+        Optional<String> unarmed = known.asynchronousPrimaryObjection(node, facts);
         if (unarmed.isEmpty() && hasUnusedToken(node, facts, token.get())) {
             return new Identified(facts, Proof.START_TOKEN);
         }
@@ -128,7 +128,7 @@ public final class Identification {
             return new Identified(facts, Proof.REPLICATION);
         }
         boolean isNew = !known.identities().nodes().containsKey(node);
-        if (isNew && known.declared().isFar(node) && facts.standby()) {
+        if (isNew && known.declared().isRemote(node) && facts.standby()) {
             // Its start token is in the other site's etcd, and it cannot stream without a slot.
             return new Identified(facts, Proof.FAR_STANDBY);
         }
@@ -175,9 +175,9 @@ public final class Identification {
     }
 
     /** Queries the identified primary for evidence about a server that is declared as a standby. */
-    private Witness primary(String node, Server candidate) throws NodeException {
+    private Witness evidenceFromPrimary(String node, Server candidate) throws NodeException {
         Replication own = candidate.replication();
-        try (Server primary = identified(known.topology().primary())) {
+        try (Server primary = connectToIdentified(known.topology().primary())) {
             if (primary == null || primary.facts().standby()) {
                 return Witness.NONE;
             }
@@ -195,7 +195,7 @@ public final class Identification {
                     !known.identities().nodes().containsKey(node)
                             || candidate.facts().promised().compareTo(known.topology().epoch())
                                     >= 0;
-            return new Witness(null, promised && stream.holds(candidate, primary));
+            return new Witness(null, promised && stream.verify(candidate, primary));
         }
     }
 
@@ -203,7 +203,7 @@ public final class Identification {
      * Queries the identified standbys for evidence about a server at the primary's declared
      * address.
      */
-    private Witness standbys(Server candidate) throws NodeException {
+    private Witness evidenceFromStandbys(Server candidate) throws NodeException {
         if (candidate.facts().standby()) {
             return Witness.NONE;
         }
@@ -212,7 +212,7 @@ public final class Identification {
             if (node.name().equals(known.topology().primary())) {
                 continue;
             }
-            try (Server standby = identified(node.name())) {
+            try (Server standby = connectToIdentified(node.name())) {
                 Witness witness =
                         standby == null ? Witness.NONE : standby(node.name(), standby, candidate);
                 if (witness.objection() != null) {
@@ -242,7 +242,7 @@ public final class Identification {
             return Witness.NONE;
         }
         return own.activeSlots().contains(slot(node))
-                ? new Witness(null, stream.holds(standby, candidate))
+                ? new Witness(null, stream.verify(standby, candidate))
                 : new Witness(node + " is streaming from another server", false);
     }
 
@@ -251,14 +251,14 @@ public final class Identification {
     }
 
     /** Opens a session to a node's identified server; returns null if that is not possible. */
-    private @Nullable Server identified(String node) {
+    private @Nullable Server connectToIdentified(String node) {
         Optional<ClusterSpec.Node> declared = known.declared().node(node);
         if (declared.isEmpty()) {
             return null;
         }
         try {
             Server server = connector.open(known.effective(declared.get()).address());
-            if (known.objection(node, server.facts()).isEmpty()) {
+            if (known.rejectionReason(node, server.facts()).isEmpty()) {
                 return server;
             }
             server.close();

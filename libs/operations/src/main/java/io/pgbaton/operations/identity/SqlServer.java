@@ -43,7 +43,7 @@ final class SqlServer implements Server {
     static Connector connector(NodeDialer dialer, ClusterSpec.Role role, Duration timeout) {
         return address -> {
             Session session =
-                    dialer.connect(address, Login.look(role, ControlSession.DATABASE), timeout);
+                    dialer.connect(address, Login.readOnly(role, ControlSession.DATABASE), timeout);
             try {
                 return new SqlServer(session, ServerFactsQuery.read(session, timeout), timeout);
             } catch (NodeException | RuntimeException e) {

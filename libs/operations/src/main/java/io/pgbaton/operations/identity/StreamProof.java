@@ -19,7 +19,7 @@ record StreamProof(LongConsumer sleep) {
     private static final long POLL_MILLIS = 50;
 
     /** Returns whether the standby streams the primary's WAL, and has caught up with it. */
-    boolean holds(Server standby, Server primary) throws NodeException {
+    boolean verify(Server standby, Server primary) throws NodeException {
         if (!standby.facts().standby()
                 || primary.facts().standby()
                 || !standby.facts().system().equals(primary.facts().system())) {

@@ -17,7 +17,7 @@ public record Limits(@Nullable Long maxGapMillis, int maxFailed) {
      * Returns a message for each limit that was exceeded or could not be verified, most severe
      * first.
      */
-    List<String> notKept(ClientFigures seen) {
+    List<String> violations(ClientFigures seen) {
         List<String> found = new ArrayList<>();
         Integer lost = seen.lost();
         if (lost == null) {

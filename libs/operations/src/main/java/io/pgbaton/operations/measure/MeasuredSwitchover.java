@@ -29,7 +29,7 @@ public record MeasuredSwitchover(
         @Nullable String tableLeft) {
 
     /** Collapses a server's message into a single line. */
-    static String line(String said) {
+    static String toSingleLine(String said) {
         return said.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
     }
 }

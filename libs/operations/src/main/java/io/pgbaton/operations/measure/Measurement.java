@@ -7,8 +7,8 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.NodeDialer;
-import io.pgbaton.operations.orders.OrderTrouble;
-import io.pgbaton.operations.orders.SwitchoverOrders;
+import io.pgbaton.operations.requests.RequestFailedException;
+import io.pgbaton.operations.requests.SwitchoverRequests;
 import io.pgbaton.operations.status.StatusReader;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,14 +37,14 @@ public final class Measurement {
          * Called once all writers are committing to the table on the primary, just before the
          * switchover is requested.
          */
-        void writing(String table, String primary);
+        void onWritersStarted(String table, String primary);
 
         /** Called at each poll after the switchover has begun, and when it ends. */
         void progress(SwitchoverRequest request, Optional<Journal> journal);
     }
 
     private final Cluster cluster;
-    private final Door door;
+    private final ClientEndpoint door;
     private final Limits limits;
     private final Pace pace;
     private final Waits waits = new Waits();
@@ -59,11 +59,11 @@ public final class Measurement {
     /** Whether a switchover request was sent to etcd, regardless of the outcome. */
     private boolean sent;
 
-    public Measurement(Cluster cluster, Door door, NodeDialer dialer, Limits limits) {
+    public Measurement(Cluster cluster, ClientEndpoint door, NodeDialer dialer, Limits limits) {
         this(cluster, door, dialer, limits, Pace.USUAL);
     }
 
-    Measurement(Cluster cluster, Door door, NodeDialer dialer, Limits limits, Pace pace) {
+    Measurement(Cluster cluster, ClientEndpoint door, NodeDialer dialer, Limits limits, Pace pace) {
         this.cluster = cluster;
         this.door = door;
         this.limits = limits;
@@ -95,8 +95,8 @@ public final class Measurement {
             Listener listener) {
         try {
             measure(author, to, drain, listener);
-        } catch (Unproven | OrderTrouble e) {
-            problems.add(e.getMessage() + whatOfTheOrder(e instanceof Unproven));
+        } catch (MeasurementException | RequestFailedException e) {
+            problems.add(e.getMessage() + whatOfTheOrder(e instanceof MeasurementException));
         } catch (StoreUnavailable e) {
             problems.add("etcd: " + e.getMessage() + whatOfTheOrder(true));
         } catch (RuntimeException e) {
@@ -108,7 +108,7 @@ public final class Measurement {
         }
         return new MeasuredSwitchover(
                 problems.isEmpty(),
-                problems.stream().map(MeasuredSwitchover::line).toList(),
+                problems.stream().map(MeasuredSwitchover::toSingleLine).toList(),
                 door.toString(),
                 limits,
                 request,
@@ -121,7 +121,7 @@ public final class Measurement {
         if (!sent) {
             return "; no switchover was requested";
         }
-        return untold && (request == null || !request.over())
+        return untold && (request == null || !request.hasEnded())
                 ? "; the switchover may still be running, see: pgbaton status"
                 : "";
     }
@@ -133,24 +133,24 @@ public final class Measurement {
             Listener listener) {
         if (cluster.store()
                 .get(Key.majorUpgrade(cluster.name()))
-                .filter(order -> !order.value().over())
+                .filter(order -> !order.value().hasEnded())
                 .isPresent()) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "a major upgrade is in progress, and its inactive side would lack the test table;"
                             + " measure after the upgrade");
         }
         WatchedPrimary old = primary();
         ScratchTable table = scratch.create(old);
-        WalPlace first = route.writeAndVerify(table, old).place();
+        TimelinePosition first = route.writeAndVerify(table, old).place();
         writers.start(table);
-        listener.writing(table.name(), old.node());
+        listener.onWritersStarted(table.name(), old.node());
 
-        SwitchoverOrders orders =
-                new SwitchoverOrders(cluster.store(), cluster.name(), cluster.clock());
+        SwitchoverRequests orders =
+                new SwitchoverRequests(cluster.store(), cluster.name(), cluster.clock());
         waits.sleep(Duration.ZERO);
         long ordered = System.nanoTime();
         sent = true;
-        request = orders.ask(author, to, null, false, drain);
+        request = orders.submit(author, to, null, false, drain);
         SwitchoverRequest end =
                 orders.await(
                         request,
@@ -168,7 +168,9 @@ public final class Measurement {
         }
 
         int timeline = first.timeline() + (end.state() == State.DONE ? 1 : 0);
-        waits.await(comeback(), () -> writers.writes().steady(ended, timeline, pace.after()));
+        waits.await(
+                writerRecoveryTimeout(),
+                () -> writers.writes().steady(ended, timeline, pace.after()));
         writers.stop();
         judge(table, end, first, new Writes.Moments(ordered, ended, System.nanoTime()));
     }
@@ -177,7 +179,7 @@ public final class Measurement {
      * Returns how long to wait for the writers to recover, which covers at least the gap that the
      * limit allows.
      */
-    private Duration comeback() {
+    private Duration writerRecoveryTimeout() {
         long allowed = Objects.requireNonNullElse(limits.maxGapMillis(), 0L);
         return pace.after().plusMillis(Math.max(allowed, pace.comeback().toMillis()));
     }
@@ -187,32 +189,35 @@ public final class Measurement {
     }
 
     private void judge(
-            ScratchTable table, SwitchoverRequest end, WalPlace first, Writes.Moments moments) {
+            ScratchTable table,
+            SwitchoverRequest end,
+            TimelinePosition first,
+            Writes.Moments moments) {
         Writes writes = writers.writes();
         // Keep the observed statistics even if the rows cannot be read back.
-        clients = writes.figures(moments, null, null);
+        clients = writes.statistics(moments, null, null);
         List<String> unproven = new ArrayList<>();
         try {
             WatchedPrimary now = primary();
             ScratchTable.Found found = route.readBack(table, now);
             int timeline = found.place().timeline();
             boolean moved = timeline > first.timeline();
-            clients = writes.figures(moments, moved ? timeline : null, found.rows());
+            clients = writes.statistics(moments, moved ? timeline : null, found.rows());
             String chosen = end.report() == null ? null : end.report().to();
             if (end.state() == State.DONE && !(moved && now.node().equals(chosen))) {
                 unproven.add(
                         "%s was to be promoted, but the primary is %s, on timeline %s; see: pgbaton history"
                                 .formatted(chosen, now.node(), timeline));
             }
-            if (writes.elsewhere(timeline) > 0) {
+            if (writes.countOnOtherTimeline(timeline) > 0) {
                 unproven.add(
                         "the last commits of %s writers did not go to the primary %s"
-                                .formatted(writes.elsewhere(timeline), now.node()));
+                                .formatted(writes.countOnOtherTimeline(timeline), now.node()));
             }
-        } catch (Unproven e) {
+        } catch (MeasurementException e) {
             unproven.add(String.valueOf(e.getMessage()));
         } finally {
-            problems.addAll(limits.notKept(clients));
+            problems.addAll(limits.violations(clients));
             problems.addAll(unproven);
         }
     }

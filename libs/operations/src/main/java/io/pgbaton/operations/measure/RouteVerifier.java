@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 final class RouteVerifier {
 
     private final String cluster;
-    private final Door door;
+    private final ClientEndpoint door;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
     private @Nullable String synchronousCommit;
 
-    RouteVerifier(String cluster, Door door, NodeDialer dialer, Pace pace, Waits waits) {
+    RouteVerifier(String cluster, ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits) {
         this.cluster = cluster;
         this.door = door;
         this.dialer = dialer;
@@ -38,22 +38,25 @@ final class RouteVerifier {
      * health-monitors report before and after it.
      */
     ScratchTable.Found writeAndVerify(ScratchTable table, WatchedPrimary primary) {
-        WalPlace before = awaitPosition(primary);
+        TimelinePosition before = awaitPosition(primary);
         ScratchTable.Found found;
         try (Session session = door.open(dialer)) {
-            found = table.look(session);
+            found = table.writeAndReadBack(session);
         } catch (NodeException e) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "cannot write and read back through %s: %s".formatted(door, e.getMessage()), e);
         }
         synchronousCommit = found.synchronousCommit();
-        Optional<String> other = found.place().notAfter(before, primary.node());
+        Optional<String> other = found.place().mismatchWithEarlier(before, primary.node());
         if (other.isPresent()) {
             throw wrongRoute(primary, other.get());
         }
         if (!waits.await(
                 pace.patience(),
-                () -> primary.place().filter(now -> now.passed(found.place())).isPresent())) {
+                () ->
+                        primary.walPosition()
+                                .filter(now -> now.hasReached(found.place()))
+                                .isPresent())) {
             throw wrongRoute(
                     primary,
                     "it wrote at %s, but no health-monitor sees %s reach that position"
@@ -71,7 +74,7 @@ final class RouteVerifier {
         while (true) {
             try {
                 return writeAndVerify(table, primary);
-            } catch (Unproven e) {
+            } catch (MeasurementException e) {
                 if (waits.interrupted() || Waits.elapsed(began, pace.patience())) {
                     throw e;
                 }
@@ -81,23 +84,23 @@ final class RouteVerifier {
     }
 
     /** Waits until a health-monitor reports the primary's WAL position, and returns it. */
-    WalPlace awaitPosition(WatchedPrimary primary) {
+    TimelinePosition awaitPosition(WatchedPrimary primary) {
         long began = System.nanoTime();
         while (true) {
-            Optional<WalPlace> place = primary.place();
+            Optional<TimelinePosition> place = primary.walPosition();
             if (place.isPresent()) {
                 return place.get();
             }
             if (Waits.elapsed(began, pace.patience())) {
-                throw new Unproven(primary.unseen());
+                throw new MeasurementException(primary.notObservedMessage());
             }
             waits.sleep(pace.retry());
         }
     }
 
     /** Returns the error for an endpoint that routes to another server. */
-    Unproven wrongRoute(WatchedPrimary primary, String why) {
-        return new Unproven(
+    MeasurementException wrongRoute(WatchedPrimary primary, String why) {
+        return new MeasurementException(
                 "%s does not route to %s, the primary of %s: %s"
                         .formatted(door, primary.node(), cluster, why));
     }

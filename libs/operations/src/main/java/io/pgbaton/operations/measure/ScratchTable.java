@@ -36,25 +36,25 @@ record ScratchTable(String name) {
     private static final int SCHEMAS_PUBLISHED = 150_000;
 
     /**
-     * The result of {@link #look}: the position of its write, and the table's contents.
+     * The result of {@link #writeAndReadBack}: the position of its write, and the table's contents.
      *
      * @param place the WAL position of the write
      * @param rows the writers' rows, each in the format of {@link #row}
      */
-    record Found(WalPlace place, String synchronousCommit, Set<String> rows) {}
+    record Found(TimelinePosition place, String synchronousCommit, Set<String> rows) {}
 
     /** Returns the system identifier of the session's server. Changes nothing. */
-    static String system(Session session) throws NodeException {
+    static String readSystemIdentifier(Session session) throws NodeException {
         return String.valueOf(session.query("select " + SYSTEM, TIMEOUT).single());
     }
 
     /**
      * Chooses a unique table name in the role's current schema, without creating the table.
      *
-     * @throws Unproven if there is no such schema, or if a publication would include the table,
-     *     because subscribers stop at a table that they lack
+     * @throws MeasurementException if there is no such schema, or if a publication would include
+     *     the table, because subscribers stop at a table that they lack
      */
-    static ScratchTable named(Session session) throws NodeException {
+    static ScratchTable withUniqueName(Session session) throws NodeException {
         Rows where =
                 session.query(
                         "select quote_ident(current_schema()) as schema,"
@@ -62,7 +62,7 @@ record ScratchTable(String name) {
                         TIMEOUT);
         String schema = where.get(0, "schema");
         if (schema == null) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "the role's search_path has no schema for the test table; add a schema in which"
                             + " the role may create tables");
         }
@@ -79,7 +79,7 @@ record ScratchTable(String name) {
                                 TIMEOUT)
                         .single();
         if (publication != null) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "publication %s would include the test table, and subscribers stop at a table that they lack; measure in another database or schema"
                             .formatted(publication));
         }
@@ -107,7 +107,7 @@ record ScratchTable(String name) {
     /**
      * Commits a row that belongs to no writer, and reads the writers' rows in the same statement.
      */
-    Found look(Session session) throws NodeException {
+    Found writeAndReadBack(Session session) throws NodeException {
         Rows found =
                 session.query(
                         """
@@ -119,7 +119,8 @@ record ScratchTable(String name) {
                                 .formatted(name, WAL_FILE, SYSTEM),
                         TIMEOUT);
         return new Found(
-                new WalPlace(text(found, "system"), timeline(found), Lsn.parse(text(found, "lsn"))),
+                new TimelinePosition(
+                        text(found, "system"), timeline(found), Lsn.parse(text(found, "lsn"))),
                 text(found, "synchronous"),
                 Set.copyOf(List.of(text(found, "written").split(",", -1))));
     }
@@ -138,7 +139,7 @@ record ScratchTable(String name) {
 
     private static String text(Rows answer, String column) {
         if (answer.isEmpty()) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "a statement on the test table returned no row; check for a trigger or rule that suppresses it");
         }
         return Objects.requireNonNull(answer.get(0, column), column);

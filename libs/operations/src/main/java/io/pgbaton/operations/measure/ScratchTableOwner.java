@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScratchTableOwner {
 
-    private final Door door;
+    private final ClientEndpoint door;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
@@ -21,7 +21,8 @@ final class ScratchTableOwner {
     /** The scratch table, from the moment it may exist until it is dropped. */
     private @Nullable ScratchTable created;
 
-    ScratchTableOwner(Door door, NodeDialer dialer, Pace pace, Waits waits, RouteVerifier route) {
+    ScratchTableOwner(
+            ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits, RouteVerifier route) {
         this.door = door;
         this.dialer = dialer;
         this.pace = pace;
@@ -34,16 +35,17 @@ final class ScratchTableOwner {
      * system identifier.
      */
     ScratchTable create(WatchedPrimary primary) {
-        WalPlace seen = route.awaitPosition(primary);
+        TimelinePosition seen = route.awaitPosition(primary);
         String doing = "log in";
         try (Session session = door.open(dialer)) {
             doing = "read the system identifier";
-            String system = ScratchTable.system(session);
+            String system = ScratchTable.readSystemIdentifier(session);
             if (!system.equals(seen.system())) {
-                throw route.wrongRoute(primary, WalPlace.otherSystem(system, seen, primary.node()));
+                throw route.wrongRoute(
+                        primary, TimelinePosition.otherSystem(system, seen, primary.node()));
             }
             doing = "create a table";
-            ScratchTable table = ScratchTable.named(session);
+            ScratchTable table = ScratchTable.withUniqueName(session);
             waits.sleep(Duration.ZERO);
             created = table;
             table.create(session);
@@ -52,7 +54,7 @@ final class ScratchTableOwner {
             if (Attempt.Outcome.of(e) == Attempt.Outcome.FAILED) {
                 created = null;
             }
-            throw new Unproven(
+            throw new MeasurementException(
                     "cannot %s through %s: %s".formatted(doing, door, e.getMessage()), e);
         }
     }
@@ -77,7 +79,7 @@ final class ScratchTableOwner {
                                     + table.name());
                     return;
                 }
-                waits.pause(pace.retry());
+                waits.sleepIgnoringInterrupt(pace.retry());
             }
         }
     }

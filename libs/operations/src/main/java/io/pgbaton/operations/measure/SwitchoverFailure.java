@@ -31,9 +31,9 @@ final class SwitchoverFailure {
      */
     private static String objections(SwitchoverRequest end) {
         SwitchoverReport report = end.report();
-        return report == null || report.objections().isEmpty()
+        return report == null || report.failedChecks().isEmpty()
                 ? ""
-                : report.objections().stream()
+                : report.failedChecks().stream()
                         .map(check -> check.name() + ": " + check.detail())
                         .collect(Collectors.joining(", ", " (", ")"));
     }

@@ -43,14 +43,14 @@ final class Waits {
      * here, never during a statement, which might keep running on the server.
      */
     void sleep(Duration span) {
-        pause(span);
+        sleepIgnoringInterrupt(span);
         if (interrupted) {
-            throw new Unproven("interrupted");
+            throw new MeasurementException("interrupted");
         }
     }
 
     /** Sleeps without aborting the measurement, for the cleanup after an interrupt. */
-    void pause(Duration span) {
+    void sleepIgnoringInterrupt(Duration span) {
         try {
             Thread.sleep(span);
         } catch (InterruptedException e) {

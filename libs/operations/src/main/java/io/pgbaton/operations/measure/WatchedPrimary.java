@@ -33,7 +33,7 @@ final class WatchedPrimary {
                 store.get(Key.topology(cluster))
                         .orElseThrow(
                                 () ->
-                                        new Unproven(
+                                        new MeasurementException(
                                                 cluster
                                                         + " has no primary recorded in etcd; see: pgbaton"
                                                         + " status"))
@@ -52,20 +52,24 @@ final class WatchedPrimary {
     /**
      * Returns the highest WAL write position that any health-monitor has observed on the primary.
      */
-    Optional<WalPlace> place() {
+    Optional<TimelinePosition> walPosition() {
         troubles.clear();
-        List<WalPlace> seen = new ArrayList<>();
+        List<TimelinePosition> seen = new ArrayList<>();
         for (Map.Entry<String, MonitorReport> report : monitors.ask(addresses).entrySet()) {
             if (report.getValue().trouble() != null) {
                 troubles.add(report.getKey() + " " + report.getValue().trouble());
             }
-            report.getValue().nodes().forEach(observed -> place(observed).ifPresent(seen::add));
+            report.getValue()
+                    .nodes()
+                    .forEach(observed -> walPosition(observed).ifPresent(seen::add));
         }
         return seen.stream()
-                .max(Comparator.comparingInt(WalPlace::timeline).thenComparing(WalPlace::lsn));
+                .max(
+                        Comparator.comparingInt(TimelinePosition::timeline)
+                                .thenComparing(TimelinePosition::lsn));
     }
 
-    private Optional<WalPlace> place(NodeObserved observed) {
+    private Optional<TimelinePosition> walPosition(NodeObserved observed) {
         NodeState state = observed.state();
         if (!observed.cluster().equals(cluster)
                 || !observed.node().equals(node)
@@ -75,12 +79,12 @@ final class WatchedPrimary {
             return Optional.empty();
         }
         return Optional.of(
-                new WalPlace(
+                new TimelinePosition(
                         state.systemIdentifier(), state.timeline(), Lsn.parse(state.writeLsn())));
     }
 
-    /** Returns the error message to use if {@link #place} keeps returning empty. */
-    String unseen() {
+    /** Returns the error message to use if {@link #walPosition} keeps returning empty. */
+    String notObservedMessage() {
         return "no health-monitor reports the WAL position of the primary %s%s, so the endpoint's routing cannot be verified; see: pgbaton status"
                 .formatted(
                         node, troubles.isEmpty() ? "" : " (" + String.join(", ", troubles) + ")");

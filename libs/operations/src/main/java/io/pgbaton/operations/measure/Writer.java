@@ -22,7 +22,7 @@ final class Writer {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final int id;
-    private final Door door;
+    private final ClientEndpoint door;
     private final NodeDialer dialer;
     private final ScratchTable table;
     private final Pace pace;
@@ -38,7 +38,7 @@ final class Writer {
      *
      * @param id the writer's number, starting at 1
      */
-    Writer(int id, Door door, NodeDialer dialer, ScratchTable table, Pace pace) {
+    Writer(int id, ClientEndpoint door, NodeDialer dialer, ScratchTable table, Pace pace) {
         this.id = id;
         this.door = door;
         this.dialer = dialer;
@@ -119,7 +119,8 @@ final class Writer {
     }
 
     private static Attempt failed(int number, Outcome outcome, String error) {
-        return new Attempt(number, System.nanoTime(), outcome, 0, MeasuredSwitchover.line(error));
+        return new Attempt(
+                number, System.nanoTime(), outcome, 0, MeasuredSwitchover.toSingleLine(error));
     }
 
     private void hangUp() {

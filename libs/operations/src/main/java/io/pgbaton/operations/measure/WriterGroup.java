@@ -11,13 +11,13 @@ final class WriterGroup {
 
     private static final int WRITERS = 4;
 
-    private final Door door;
+    private final ClientEndpoint door;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
     private final List<Writer> writers = new ArrayList<>();
 
-    WriterGroup(Door door, NodeDialer dialer, Pace pace, Waits waits) {
+    WriterGroup(ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits) {
         this.door = door;
         this.dialer = dialer;
         this.pace = pace;
@@ -27,7 +27,7 @@ final class WriterGroup {
     /**
      * Starts the writers, and waits until all of them commit steadily.
      *
-     * @throws Unproven if a write fails or blocks
+     * @throws MeasurementException if a write fails or blocks
      */
     void start(ScratchTable table) {
         long began = System.nanoTime();
@@ -42,12 +42,12 @@ final class WriterGroup {
                                         || writes().steady(began, 0, pace.before()));
         Optional<Attempt> failure = writes().firstFailure();
         if (failure.isPresent()) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "writes through %s already fail before the switchover: %s"
                             .formatted(door, failure.get().error()));
         }
         if (!known) {
-            throw new Unproven(
+            throw new MeasurementException(
                     "writes through %s already block before the switchover; check that the pool can serve %s more clients"
                             .formatted(door, WRITERS));
         }

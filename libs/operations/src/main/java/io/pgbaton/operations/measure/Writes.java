@@ -69,7 +69,7 @@ record Writes(List<List<Attempt>> byWriter) {
      * Returns the number of writers whose last attempt was acknowledged on a timeline other than
      * the given one.
      */
-    long elsewhere(int timeline) {
+    long countOnOtherTimeline(int timeline) {
         return byWriter.stream()
                 .map(List::getLast)
                 .filter(last -> last.acknowledged() && last.timeline() != timeline)
@@ -83,7 +83,8 @@ record Writes(List<List<Attempt>> byWriter) {
      * @param newTimeline the new primary's timeline; null if no new primary is confirmed
      * @param rows the rows on the primary afterwards; null if they could not be read
      */
-    ClientFigures figures(Moments at, @Nullable Integer newTimeline, @Nullable Set<String> rows) {
+    ClientFigures statistics(
+            Moments at, @Nullable Integer newTimeline, @Nullable Set<String> rows) {
         List<Long> before = new ArrayList<>();
         long longest = 0;
         boolean open = false;

@@ -2,7 +2,7 @@ package io.pgbaton.operations.patroni;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Patroni;
-import io.pgbaton.operations.readiness.Defect;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,12 @@ public final class PatroniFitness {
     private PatroniFitness() {}
 
     /** Returns the problems that should be fixed while the primary is still running. */
-    public static List<Defect> of(ClusterSpec spec, String primary, PatroniState patroni) {
+    public static List<ReadinessFinding> of(
+            ClusterSpec spec, String primary, PatroniState patroni) {
         String scope = scope(spec);
-        List<Defect> found = new ArrayList<>();
+        List<ReadinessFinding> found = new ArrayList<>();
         if (patroni.paused()) {
-            found.add(Defect.unfit(Defect.CLUSTER, paused(spec)));
+            found.add(ReadinessFinding.unfit(ReadinessFinding.CLUSTER, pausedMessage(spec)));
         }
         List<PatroniMember> others =
                 patroni.members().values().stream()
@@ -30,8 +31,8 @@ public final class PatroniFitness {
                         .toList();
         if (others.stream().noneMatch(PatroniMember::candidate)) {
             found.add(
-                    Defect.unfit(
-                            Defect.CLUSTER,
+                    ReadinessFinding.unfit(
+                            ReadinessFinding.CLUSTER,
                             others.isEmpty()
                                     ? "no other member is running, so no standby could replace %s: start Patroni on another node"
                                             .formatted(primary)
@@ -51,7 +52,7 @@ public final class PatroniFitness {
                 .forEach(
                         (member, settings) ->
                                 found.add(
-                                        Defect.weak(
+                                        ReadinessFinding.weak(
                                                 member,
                                                 "has a pending restart%s: patronictl restart %s %s"
                                                         .formatted(
@@ -69,13 +70,13 @@ public final class PatroniFitness {
      *
      * @param answers whether the API responded, by member name
      */
-    public static List<Defect> silent(Map<String, Boolean> answers) {
+    public static List<ReadinessFinding> unresponsiveApiWarnings(Map<String, Boolean> answers) {
         return answers.containsValue(true)
                 ? answers.entrySet().stream()
                         .filter(member -> !member.getValue())
                         .map(
                                 member ->
-                                        Defect.weak(
+                                        ReadinessFinding.weak(
                                                 member.getKey(),
                                                 "its Patroni REST API does not respond, unlike the other members':"
                                                         + " switchovers and patronictl need it; check"
@@ -89,7 +90,7 @@ public final class PatroniFitness {
      * Returns the message that Patroni is paused and will not fail over, with the command to resume
      * it.
      */
-    public static String paused(ClusterSpec spec) {
+    public static String pausedMessage(ClusterSpec spec) {
         return "Patroni is paused (maintenance mode), and will not replace a failed leader: patronictl"
                 + " resume "
                 + scope(spec);

@@ -37,9 +37,9 @@ public record PatroniMember(
                             name,
                             postgres.host(),
                             postgres.port() < 0 ? POSTGRES : postgres.port(),
-                            ServerAddress.http(value.path("api_url").asText()),
-                            excluding(value.path("tags"), "nofailover", "failover_priority"),
-                            excluding(value.path("tags"), "nosync", "sync_priority").stream()
+                            ServerAddress.parseHttp(value.path("api_url").asText()),
+                            excludingTags(value.path("tags"), "nofailover", "failover_priority"),
+                            excludingTags(value.path("tags"), "nosync", "sync_priority").stream()
                                     .findFirst()
                                     .orElse(null)));
         } catch (IllegalArgumentException e) {
@@ -51,7 +51,7 @@ public record PatroniMember(
      * Returns those of the two tags that exclude the member. As in patroni/tags.py, the priority
      * has no effect if the flag is present and false.
      */
-    private static List<String> excluding(JsonNode tags, String flag, String priority) {
+    private static List<String> excludingTags(JsonNode tags, String flag, String priority) {
         List<String> found = new ArrayList<>();
         if (PatroniValues.isSet(tags.path(flag))) {
             found.add(tags.path(flag).isBoolean() ? flag : flag + ": " + tags.path(flag));

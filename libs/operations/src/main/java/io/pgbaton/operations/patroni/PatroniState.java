@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.ServerAddress;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.store.Json;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -151,18 +151,18 @@ public record PatroniState(
      * Returns the quorum rule that describes which standbys acknowledge the primary's commits, or
      * empty if the primary is the only member.
      */
-    public Optional<DurabilityRule> rule(Epoch epoch, String primary) {
+    public Optional<QuorumRule> rule(Epoch epoch, String primary) {
         SortedSet<String> voters = new TreeSet<>(sync);
         voters.remove(primary);
         if (!voters.isEmpty()) {
             int most = Math.min(acknowledging, voters.size());
-            return Optional.of(new DurabilityRule(epoch, primary, voters, most));
+            return Optional.of(new QuorumRule(epoch, primary, voters, most));
         }
         voters.addAll(members.keySet());
         voters.remove(primary);
         return voters.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new DurabilityRule(epoch, primary, voters, strict ? 1 : 0));
+                : Optional.of(new QuorumRule(epoch, primary, voters, strict ? 1 : 0));
     }
 
     private static @Nullable Move move(JsonNode failover) {

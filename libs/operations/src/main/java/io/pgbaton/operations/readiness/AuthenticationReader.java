@@ -87,8 +87,8 @@ final class AuthenticationReader {
     static NodeProfile.Authentication read(CatalogQueries queries, boolean tls)
             throws NodeException {
         Row rights = queries.rows(RIGHTS).getFirst();
-        Optional<List<Row>> hba = rights.is("hba") ? queries.attempt(HBA) : Optional.empty();
-        Optional<List<Row>> ident = rights.is("ident") ? queries.attempt(IDENT) : Optional.empty();
+        Optional<List<Row>> hba = rights.is("hba") ? queries.tryQuery(HBA) : Optional.empty();
+        Optional<List<Row>> ident = rights.is("ident") ? queries.tryQuery(IDENT) : Optional.empty();
         List<Row> roles = queries.rows(ROLES);
         return new NodeProfile.Authentication(
                 hba.map(
@@ -113,7 +113,7 @@ final class AuthenticationReader {
      * Returns the lines of {@code pg_hba.conf} that would prevent the server from starting. The
      * role must be allowed to read the file.
      */
-    static List<String> flaws(Session session, Duration patience) throws NodeException {
+    static List<String> hbaErrors(Session session, Duration patience) throws NodeException {
         return Row.of(session.query(FLAWS, patience)).stream()
                 .map(row -> row.text("flaw"))
                 .toList();

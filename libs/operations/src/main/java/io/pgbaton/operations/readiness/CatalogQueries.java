@@ -58,7 +58,7 @@ final class CatalogQueries {
     }
 
     /** Runs a query, and returns empty if the server responds with an error. */
-    Optional<List<Row>> attempt(String sql) throws NodeException {
+    Optional<List<Row>> tryQuery(String sql) throws NodeException {
         try {
             return Optional.of(rows(sql));
         } catch (NodeException e) {

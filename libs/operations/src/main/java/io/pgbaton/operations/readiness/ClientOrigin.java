@@ -15,7 +15,7 @@ import java.util.Set;
 sealed interface ClientOrigin {
 
     /** Returns whether the address of a {@code pg_hba.conf} line matches this origin. */
-    Match in(Rule rule);
+    Match matchAgainst(Rule rule);
 
     /** Returns whether this origin is the server's own host. */
     boolean isLocal();
@@ -23,7 +23,7 @@ sealed interface ClientOrigin {
     /** A Unix socket. */
     record Socket() implements ClientOrigin {
         @Override
-        public Match in(Rule rule) {
+        public Match matchAgainst(Rule rule) {
             return rule.address() == null ? Match.YES : Match.NO;
         }
 
@@ -36,7 +36,7 @@ sealed interface ClientOrigin {
     /** An IP address. */
     record Ip(InetAddress address) implements ClientOrigin {
         @Override
-        public Match in(Rule rule) {
+        public Match matchAgainst(Rule rule) {
             if ("samehost".equals(rule.address())) {
                 return isLocal() ? Match.YES : Match.NO;
             }
@@ -52,7 +52,7 @@ sealed interface ClientOrigin {
     /** A host name, {@code samenet} or {@code samehost}, which only the server can resolve. */
     record Named(String name) implements ClientOrigin {
         @Override
-        public Match in(Rule rule) {
+        public Match matchAgainst(Rule rule) {
             String address = rule.address();
             String netmask = rule.netmask();
             if (address == null) {
@@ -80,7 +80,7 @@ sealed interface ClientOrigin {
      * Returns one origin for each address range that the given lines treat alike. Each range begins
      * at a line's network or just after it.
      */
-    static Set<ClientOrigin> representing(List<Rule> rules) {
+    static Set<ClientOrigin> representativesOf(List<Rule> rules) {
         Set<ClientOrigin> origins = new LinkedHashSet<>();
         for (Rule rule : rules) {
             String address = rule.address();

@@ -38,14 +38,16 @@ final class CollationDifferences {
             pair.primary
                     .software()
                     .collationVersions()
-                    .forEach((provider, version) -> columns(pair, survey, provider, version));
+                    .forEach(
+                            (provider, version) ->
+                                    compareExplicitCollations(pair, survey, provider, version));
         }
     }
 
     private static boolean database(
             NodePair pair, NodeProfile.DatabaseLocale primary, NodeProfile.DatabaseLocale standby) {
         if (!standby.installed()) {
-            pair.differs(
+            pair.reportDifference(
                     NAME,
                     true,
                     "lacks the locale %s, so clients cannot connect to database %s there: install the locale on that host, and restart"
@@ -55,7 +57,7 @@ final class CollationDifferences {
         if (Objects.equals(primary.actual(), standby.actual())) {
             return false;
         }
-        pair.differs(
+        pair.reportDifference(
                 NAME,
                 true,
                 "has collation version %s for %s of database %s, but the primary has %s: %s"
@@ -72,7 +74,7 @@ final class CollationDifferences {
      * Compares the library version behind the collations that columns, indexes or domains specify
      * explicitly.
      */
-    private static void columns(
+    private static void compareExplicitCollations(
             NodePair pair, UsageSurvey survey, String provider, String primary) {
         String standby = pair.standby.software().collationVersions().get(provider);
         if (primary.equals(standby)) {
@@ -83,17 +85,17 @@ final class CollationDifferences {
                         .formatted(shown(standby), PROVIDERS.get(provider), primary);
         List<String> using = survey.using(usage -> usage.collationProviders().contains(provider));
         if (!using.isEmpty()) {
-            pair.differs(
+            pair.reportDifference(
                     NAME,
                     true,
                     "%s, and database %s uses it: %s"
-                            .formatted(differs, NodePair.some(using), EFFECT));
+                            .formatted(differs, NodePair.abbreviateList(using), EFFECT));
         } else if (!survey.unread().isEmpty()) {
-            pair.differs(
+            pair.reportDifference(
                     NAME,
                     false,
                     "%s; database %s could not be read, and if it uses such collations, %s"
-                            .formatted(differs, NodePair.some(survey.unread()), EFFECT));
+                            .formatted(differs, NodePair.abbreviateList(survey.unread()), EFFECT));
         }
     }
 
@@ -101,8 +103,9 @@ final class CollationDifferences {
      * Reports databases whose recorded collation version differs from the current one on the
      * primary's host.
      */
-    static Readiness outdated(String node, NodeProfile primary, AllowedDifferences allowed) {
-        List<Defect> found = new ArrayList<>();
+    static Readiness checkRecordedVersions(
+            String node, NodeProfile primary, AllowedDifferences allowed) {
+        List<ReadinessFinding> found = new ArrayList<>();
         for (NodeProfile.DatabaseLocale locale : primary.software().locales()) {
             String recorded = locale.recorded();
             String actual = locale.actual();
@@ -111,7 +114,7 @@ final class CollationDifferences {
                     && !recorded.equals(actual)
                     && !allowed.allows(NAME, node)) {
                 found.add(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 node,
                                 "has collation version %s for %s, but the indexes of database %s were built with %s: reindex it, then run ALTER DATABASE ... REFRESH COLLATION VERSION%s"
                                         .formatted(

@@ -29,17 +29,17 @@ final class ExtensionDifferences {
 
     static void compare(NodePair pair, UsageSurvey survey) {
         ExtensionDifferences differences = new ExtensionDifferences(pair, survey);
-        differences.libraries(differences.extensions());
+        differences.libraries(differences.compareExtensions());
         differences.unread();
     }
 
     /** Reports missing and outdated extensions, and returns the names of the missing ones. */
-    private Set<String> extensions() {
+    private Set<String> compareExtensions() {
         Map<String, String> primary = pair.primary.software().extensions();
         Map<String, String> standby = pair.standby.software().extensions();
         Set<String> missing = new TreeSet<>();
         if (primary == null || standby == null) {
-            pair.unknown(
+            pair.reportUnknown(
                     "extension",
                     "whether it has the primary's extensions, because pg_available_extensions could not be read");
             return missing;
@@ -71,7 +71,7 @@ final class ExtensionDifferences {
         Set<String> primary = pair.primary.software().libraries();
         Set<String> standby = pair.standby.software().libraries();
         if (primary == null || standby == null) {
-            pair.unknown(
+            pair.reportUnknown(
                     "library",
                     "whether it has the libraries of the primary's extensions, which only a superuser or the control role with the current grants.sql can list");
             return;
@@ -81,7 +81,7 @@ final class ExtensionDifferences {
                 continue;
             }
             if (pair.primary.slots().stream().anyMatch(slot -> library.equals(slot.plugin()))) {
-                pair.differs(
+                pair.reportDifference(
                         "library:" + library,
                         false,
                         "lacks the output plugin %s, which a logical replication slot uses: install it on that host"
@@ -107,21 +107,22 @@ final class ExtensionDifferences {
         // grants.sql installs dblink in database postgres, where clients do not depend on it.
         boolean ours =
                 name.endsWith(":dblink") && databases.equals(List.of(ControlSession.DATABASE));
-        pair.differs(
+        pair.reportDifference(
                 name,
                 !ours,
                 "lacks %s, which database %s uses: after a failover statements that need it would fail; install it on that host"
-                        .formatted(what, NodePair.some(databases)));
+                        .formatted(what, NodePair.abbreviateList(databases)));
     }
 
     private void unread() {
         if (!perhapsUnused.isEmpty() && !survey.unread().isEmpty()) {
-            pair.differs(
+            pair.reportDifference(
                     perhapsUnused.first(),
                     false,
                     "lacks software that the primary's host has (%s), and database %s could not be read to check whether it is used: install the same packages, or allow this role to connect there"
                             .formatted(
-                                    NodePair.some(perhapsUnused), NodePair.some(survey.unread())));
+                                    NodePair.abbreviateList(perhapsUnused),
+                                    NodePair.abbreviateList(survey.unread())));
         }
     }
 

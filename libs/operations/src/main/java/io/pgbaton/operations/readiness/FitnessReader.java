@@ -85,13 +85,13 @@ public final class FitnessReader {
         ClusterSpec.Credentials roles = spec.credentials();
         List<String> names =
                 List.of(roles.control().user(), roles.monitor().user(), roles.replication().user());
-        Login login = Login.look(roles.control(), ControlSession.DATABASE);
+        Login login = Login.readOnly(roles.control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, patience)) {
             new ProfileReader(patience).begin(session);
             NodeFitness.Logins logins =
                     new NodeFitness.Logins(
                             logins(session, names),
-                            all(session.query(SUPERUSERS, patience), "pid"));
+                            nonNullValues(session.query(SUPERUSERS, patience), "pid"));
             return read(session, names, grants(session, roles, facts), logins);
         }
     }
@@ -131,9 +131,9 @@ public final class FitnessReader {
         NodeProfile profile = new ProfileReader(patience).read(session);
         HbaRules hba = profile.authentication().hba();
         if (hba != null) {
-            settings = settings.with(AuthenticationReader.flaws(session, patience));
+            settings = settings.withErrors(AuthenticationReader.hbaErrors(session, patience));
         }
-        InetAddress source = source(about.get(0, "address"));
+        InetAddress source = sourceAddress(about.get(0, "address"));
         return new NodeFitness(
                 source,
                 is(about, "standby"),
@@ -143,12 +143,14 @@ public final class FitnessReader {
                 hba,
                 is(about, "standby")
                         ? List.of()
-                        : all(session.query(WEAK.formatted(Sql.literals(silent)), patience), "who"),
+                        : nonNullValues(
+                                session.query(WEAK.formatted(Sql.literals(silent)), patience),
+                                "who"),
                 logins,
-                new KeptWalReader(patience).read(session),
+                new WalRetentionReader(patience).read(session),
                 new HeadroomReader(patience).read(session),
-                session.certifiedUntil(),
-                profile.at(source));
+                session.certificateExpiry(),
+                profile.withAddress(source));
     }
 
     private NodeFitness.Grants grants(
@@ -157,7 +159,7 @@ public final class FitnessReader {
         needed.retainAll(Grants.neededToChange(roles));
         List<String> useful = new ArrayList<>(facts.lacking());
         useful.removeAll(needed);
-        for (Grants.Grant grant : Grants.further(roles)) {
+        for (Grants.Grant grant : Grants.addedSinceFirstRelease(roles)) {
             if (!session.query("select " + grant.check(), patience).isTrue()) {
                 useful.add(grant.statement());
             }
@@ -169,7 +171,7 @@ public final class FitnessReader {
      * Returns the address from which a server connects to others. A server on any loopback address
      * connects from the default loopback address.
      */
-    private static InetAddress source(@Nullable String own) {
+    private static InetAddress sourceAddress(@Nullable String own) {
         InetAddress address =
                 own == null ? InetAddress.getLoopbackAddress() : InetAddress.ofLiteral(own);
         return address.isLoopbackAddress() ? InetAddress.getLoopbackAddress() : address;
@@ -192,7 +194,7 @@ public final class FitnessReader {
     }
 
     /** Returns the non-null values of a column. */
-    private static List<String> all(Rows rows, String column) {
+    private static List<String> nonNullValues(Rows rows, String column) {
         List<String> all = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             String value = rows.get(row, column);

@@ -102,7 +102,7 @@ final class HbaDifferences {
         HbaRules primary = pair.primary.authentication().hba();
         HbaRules standby = pair.standby.authentication().hba();
         if (primary == null || standby == null) {
-            pair.unknown(
+            pair.reportUnknown(
                     NAME,
                     "whether its pg_hba.conf accepts the primary's clients, because this role may not read pg_hba_file_rules");
             return;
@@ -122,8 +122,10 @@ final class HbaDifferences {
         List<String> roles =
                 logins.roles().stream().filter(role -> !pair.allows(NAME + ":" + role)).toList();
         Collection<List<String>> databases =
-                alike(logins.databases(), (rule, database) -> rule.databases().contains(database));
-        for (List<String> group : alike(roles, Rule::covers)) {
+                groupEquivalentNames(
+                        logins.databases(),
+                        (rule, database) -> rule.databases().contains(database));
+        for (List<String> group : groupEquivalentNames(roles, Rule::covers)) {
             databases.forEach(some -> attempts(group, some));
             List<String> replicating =
                     group.stream().filter(logins.replicationRoles()::contains).toList();
@@ -136,11 +138,12 @@ final class HbaDifferences {
         }
         logins.clients().stream()
                 .filter(client -> roles.contains(client.role()))
-                .forEach(this::connected);
+                .forEach(this::checkConnectedClients);
     }
 
     /** Groups role or database names that no line of either file distinguishes. */
-    private Collection<List<String>> alike(List<String> names, BiPredicate<Rule, String> covers) {
+    private Collection<List<String>> groupEquivalentNames(
+            List<String> names, BiPredicate<Rule, String> covers) {
         return names.stream()
                 .collect(
                         Collectors.groupingBy(
@@ -162,7 +165,7 @@ final class HbaDifferences {
         Set<Rule> lost = new HashSet<>();
         Set<Rule> kept = new HashSet<>();
         for (ClientOrigin origin :
-                ClientOrigin.representing(
+                ClientOrigin.representativesOf(
                         Stream.concat(lines.primary().stream(), lines.standby().stream())
                                 .toList())) {
             for (Transport transport : transports(origin)) {
@@ -190,7 +193,7 @@ final class HbaDifferences {
      * Records an outage if the standby would refuse a client that is connected now, however small
      * the difference.
      */
-    private void connected(NodeProfile.Client client) {
+    private void checkConnectedClients(NodeProfile.Client client) {
         Lines lines = lines(client.role(), client.database());
         ClientOrigin origin = new ClientOrigin.Ip(client.address());
         Transport transport = client.tls() ? Transport.TLS : Transport.PLAIN;
@@ -250,7 +253,7 @@ final class HbaDifferences {
                                 rule ->
                                         !rule.rejects()
                                                 && rule.covers(transport)
-                                                && origin.in(rule) == Match.MAYBE);
+                                                && origin.matchAgainst(rule) == Match.MAYBE);
         return open ? Change.UNKNOWN : Change.REFUSED;
     }
 
@@ -312,7 +315,7 @@ final class HbaDifferences {
     private static @Nullable Rule deciding(
             List<Rule> lines, ClientOrigin origin, Transport transport) {
         return lines.stream()
-                .filter(rule -> rule.covers(transport) && origin.in(rule) == Match.YES)
+                .filter(rule -> rule.covers(transport) && origin.matchAgainst(rule) == Match.YES)
                 .findFirst()
                 .orElse(null);
     }
@@ -333,8 +336,8 @@ final class HbaDifferences {
                         .formatted(
                                 "role %s in database %s"
                                         .formatted(
-                                                NodePair.some(affected.roles),
-                                                NodePair.some(affected.databases)),
+                                                NodePair.abbreviateList(affected.roles),
+                                                NodePair.abbreviateList(affected.databases)),
                                 Stream.of(
                                                 line.place() + ":",
                                                 line.type(),
@@ -344,9 +347,9 @@ final class HbaDifferences {
                                         .filter(Objects::nonNull)
                                         .collect(Collectors.joining(" ")));
         if (subject.change() == Change.UNKNOWN) {
-            pair.unknown(name, text);
+            pair.reportUnknown(name, text);
         } else {
-            pair.differs(name, affected.outage, text);
+            pair.reportDifference(name, affected.outage, text);
         }
     }
 
@@ -368,7 +371,7 @@ final class HbaDifferences {
                 (map, outage) -> {
                     String name = "pg_ident.conf:" + map;
                     if (ofPrimary == null || ofStandby == null) {
-                        pair.unknown(
+                        pair.reportUnknown(
                                 name,
                                 "whether its pg_ident.conf has the primary's map %s, because pg_ident_file_mappings could not be read"
                                         .formatted(map));
@@ -377,11 +380,11 @@ final class HbaDifferences {
                     Set<String> missing = new TreeSet<>(ofPrimary.getOrDefault(map, Set.of()));
                     missing.removeAll(ofStandby.getOrDefault(map, Set.of()));
                     if (!missing.isEmpty()) {
-                        pair.differs(
+                        pair.reportDifference(
                                 name,
                                 outage,
                                 "its pg_ident.conf lacks lines of the primary's map %s (%s): after a failover these users could not log in; add them, and reload"
-                                        .formatted(map, NodePair.some(missing)));
+                                        .formatted(map, NodePair.abbreviateList(missing)));
                     }
                 });
     }

@@ -181,18 +181,20 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
      *
      * @param mode the client's {@code sslmode}
      */
-    public Access letFollow(String user, InetAddress from, String mode) {
-        return let(REPLICATION, user, from, mode);
+    public Access replicationAccess(String user, InetAddress from, String mode) {
+        return databaseAccess(REPLICATION, user, from, mode);
     }
 
     /**
      * Returns whether a role may connect to a database from the given address, as pg_rewind does.
      */
-    public Access let(String database, String user, InetAddress from, String mode) {
+    public Access databaseAccess(String database, String user, InetAddress from, String mode) {
         boolean plain = Set.of("disable", "allow", "prefer").contains(mode);
         Access encrypted =
-                encrypts && !mode.equals("disable") ? lets(database, user, from, true) : Access.NO;
-        return plain ? encrypted.or(lets(database, user, from, false)) : encrypted;
+                encrypts && !mode.equals("disable")
+                        ? evaluate(database, user, from, true)
+                        : Access.NO;
+        return plain ? encrypted.or(evaluate(database, user, from, false)) : encrypted;
     }
 
     /**
@@ -221,7 +223,7 @@ public record HbaRules(List<Rule> rules, boolean encrypts) {
      * Evaluates the lines in order. The first matching line decides; an earlier line that only may
      * match makes the result unknown if it disagrees.
      */
-    private Access lets(String database, String user, InetAddress from, boolean encrypted) {
+    private Access evaluate(String database, String user, InetAddress from, boolean encrypted) {
         boolean mayLet = false;
         boolean mayReject = false;
         for (Rule rule : rules) {

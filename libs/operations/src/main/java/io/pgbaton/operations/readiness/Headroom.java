@@ -34,11 +34,11 @@ public record Headroom(long connections, long senders, long ids, String database
     private static final long MILLION = 1_000_000;
 
     /** Returns a finding for each resource that the node has used up or is about to. */
-    List<Defect> defects(String node) {
-        List<Defect> found = new ArrayList<>();
+    List<ReadinessFinding> defects(String node) {
+        List<ReadinessFinding> found = new ArrayList<>();
         if (connections <= 0) {
             found.add(
-                    Defect.urgent(
+                    ReadinessFinding.urgent(
                             node,
                             "accepts no more clients, because max_connections is reached: check"
                                     + " pg_stat_activity, terminate idle sessions with pg_terminate_backend(pid), and route"
@@ -46,7 +46,7 @@ public record Headroom(long connections, long senders, long ids, String database
         }
         if (senders <= 0) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "accepts no more standbys, because max_wal_senders is reached: check"
                                     + " pg_stat_replication, or raise the setting"));
@@ -55,7 +55,10 @@ public record Headroom(long connections, long senders, long ids, String database
             String text =
                     "database %s is %d million transactions away from transaction ID wraparound, at which it stops accepting writes: end old transactions (pg_stat_activity, pg_prepared_xacts), drop unused replication slots, and vacuum the database"
                             .formatted(database, Math.max(0, ids / MILLION));
-            found.add(ids < LAST_IDS ? Defect.urgent(node, text) : Defect.weak(node, text));
+            found.add(
+                    ids < LAST_IDS
+                            ? ReadinessFinding.urgent(node, text)
+                            : ReadinessFinding.weak(node, text));
         }
         return found;
     }

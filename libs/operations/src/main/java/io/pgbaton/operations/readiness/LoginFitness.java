@@ -30,14 +30,15 @@ final class LoginFitness {
 
     private LoginFitness() {}
 
-    static List<Defect> of(ClusterSpec spec, String node, NodeFitness.Logins logins, Instant now) {
-        List<Defect> found = new ArrayList<>();
+    static List<ReadinessFinding> of(
+            ClusterSpec spec, String node, NodeFitness.Logins logins, Instant now) {
+        List<ReadinessFinding> found = new ArrayList<>();
         for (NodeFitness.Login login : logins.all()) {
             String who = login.role() == null ? "database postgres" : "role " + login.role();
             int needed = needed(spec, login.role());
             if (!login.may()) {
                 found.add(
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 node,
                                 who
                                         + " does not allow new connections: alter "
@@ -47,7 +48,7 @@ final class LoginFitness {
                                                 : " login")));
             } else if (login.most() >= 0 && login.most() < needed) {
                 found.add(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 node,
                                 "%1$s has a limit of %2$d connections, and a failover needs up to %3$d: alter %1$s connection limit -1"
                                         .formatted(who, login.most(), needed)));
@@ -56,14 +57,14 @@ final class LoginFitness {
             boolean streams = spec.credentials().replication().user().equals(login.role());
             if (streams && until != null && until.isBefore(now)) {
                 found.add(
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 node,
                                 "the password of the replication %1$s expired on %2$s, so no standby can log in with it: alter %1$s valid until 'infinity'"
                                         .formatted(
                                                 who, LocalDate.ofInstant(until, ZoneOffset.UTC))));
             } else if (until != null && until.isBefore(now.plus(RENEWAL))) {
                 found.add(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 node,
                                 "the password of %1$s expires on %2$s, after which new logins fail: alter %1$s valid until 'infinity'"
                                         .formatted(
@@ -72,7 +73,7 @@ final class LoginFitness {
         }
         if (!logins.unendable().isEmpty()) {
             found.add(
-                    Defect.stuck(
+                    ReadinessFinding.stuck(
                             node,
                             "a superuser session is using the advisory lock or application_name of pgbaton's control sessions, and pgbaton cannot terminate it: as a superuser, select pg_terminate_backend(%s)"
                                     .formatted(
@@ -87,12 +88,12 @@ final class LoginFitness {
      * Reports a replication role that lacks the REPLICATION attribute. Running streams survive its
      * removal, so the problem would otherwise go unnoticed.
      */
-    static Optional<Defect> withoutReplication(
+    static Optional<ReadinessFinding> checkReplicationAttribute(
             ClusterSpec spec, String node, NodeProfile.Authentication logins) {
         String role = spec.credentials().replication().user();
         return logins.roles().contains(role) && !logins.replicationRoles().contains(role)
                 ? Optional.of(
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 node,
                                 "role %1$s lacks the REPLICATION attribute, so no standby can start to stream with it: alter role %1$s replication"
                                         .formatted(role)))

@@ -32,7 +32,7 @@ public record NodeFitness(
         @Nullable HbaRules hba,
         List<String> weak,
         Logins logins,
-        KeptWal wal,
+        WalRetention wal,
         Headroom headroom,
         @Nullable Instant certifiedUntil,
         NodeProfile profile) {
@@ -89,7 +89,7 @@ public record NodeFitness(
      * Returns the facts that remain valid while the node is unreachable. WAL retention and headroom
      * are reset, because the node then accumulates no WAL and accepts no connections.
      */
-    public NodeFitness away() {
+    public NodeFitness asUnreachable() {
         return new NodeFitness(
                 address,
                 inRecovery,
@@ -99,7 +99,7 @@ public record NodeFitness(
                 hba,
                 weak,
                 logins,
-                KeptWal.UNKNOWN,
+                WalRetention.UNKNOWN,
                 Headroom.PLENTY,
                 certifiedUntil,
                 profile);
@@ -111,7 +111,7 @@ public record NodeFitness(
      *
      * @param rules the pg_hba.conf rules; null if access cannot be determined
      */
-    public NodeFitness from(InetAddress source, @Nullable HbaRules rules) {
+    public NodeFitness withAddressAndRules(InetAddress source, @Nullable HbaRules rules) {
         return new NodeFitness(
                 source,
                 inRecovery,
@@ -124,6 +124,6 @@ public record NodeFitness(
                 wal,
                 headroom,
                 certifiedUntil,
-                profile.at(source));
+                profile.withAddress(source));
     }
 }

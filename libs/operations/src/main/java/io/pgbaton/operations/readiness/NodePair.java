@@ -18,8 +18,8 @@ final class NodePair {
     private final String primaryName;
     private final String standbyName;
     private final AllowedDifferences allowed;
-    private final List<Defect> defects = new ArrayList<>();
-    private final List<Defect> unchecked = new ArrayList<>();
+    private final List<ReadinessFinding> defects = new ArrayList<>();
+    private final List<ReadinessFinding> unchecked = new ArrayList<>();
 
     NodePair(
             Map.Entry<String, NodeProfile> primary,
@@ -50,12 +50,12 @@ final class NodePair {
      * @param name the name under which the difference can be declared
      * @param outage whether clients would fail, or get wrong results, once the standby is promoted
      */
-    void differs(String name, boolean outage, String text) {
+    void reportDifference(String name, boolean outage, String text) {
         if (!allows(name)) {
             defects.add(
-                    new Defect(
+                    new ReadinessFinding(
                             standbyName,
-                            outage ? Defect.Weight.UNFIT : Defect.Weight.WEAK,
+                            outage ? ReadinessFinding.Weight.UNFIT : ReadinessFinding.Weight.WEAK,
                             text + allowed.hint(name)));
         }
     }
@@ -64,9 +64,9 @@ final class NodePair {
      * Reports something that could not be compared, unless a difference in it is declared as
      * intended.
      */
-    void unknown(String name, String text) {
+    void reportUnknown(String name, String text) {
         if (!allows(name)) {
-            unchecked.add(Defect.weak(standbyName, text));
+            unchecked.add(ReadinessFinding.weak(standbyName, text));
         }
     }
 
@@ -75,7 +75,7 @@ final class NodePair {
     }
 
     /** Lists the first few names, followed by the number of the remaining ones. */
-    static String some(Collection<String> names) {
+    static String abbreviateList(Collection<String> names) {
         int more = names.size() - LISTED;
         return names.stream().limit(LISTED).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");

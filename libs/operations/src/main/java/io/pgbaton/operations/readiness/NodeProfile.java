@@ -101,7 +101,7 @@ public record NodeProfile(
     }
 
     /** Returns a copy of this profile with one more address of the server. */
-    public NodeProfile at(InetAddress address) {
+    public NodeProfile withAddress(InetAddress address) {
         Set<InetAddress> all = new HashSet<>(addresses);
         all.add(address);
         return new NodeProfile(

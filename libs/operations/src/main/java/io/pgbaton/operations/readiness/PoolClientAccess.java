@@ -57,7 +57,7 @@ public final class PoolClientAccess {
      * @param session a session on the primary
      * @param clients the clients to check; at least one
      */
-    public List<Defect> read(
+    public List<ReadinessFinding> read(
             Session session, Duration patience, String node, List<PoolClient> clients)
             throws NodeException {
         String sql =
@@ -68,7 +68,7 @@ public final class PoolClientAccess {
         Map<List<String>, Row> rows = new HashMap<>();
         Row.of(session.query(sql, patience))
                 .forEach(row -> rows.put(List.of(row.text("rolname"), row.text("datname")), row));
-        List<Defect> found = new ArrayList<>();
+        List<ReadinessFinding> found = new ArrayList<>();
         for (PoolClient client : clients) {
             Row row = rows.get(List.of(client.role(), client.database()));
             if (row != null) {
@@ -85,7 +85,7 @@ public final class PoolClientAccess {
      * @param byCatalog why the catalogs refuse the login; null if they allow it
      * @param expired whether the role's password has expired
      */
-    Optional<Defect> defect(
+    Optional<ReadinessFinding> defect(
             String node, PoolClient client, @Nullable String byCatalog, boolean expired) {
         String name = "login:" + client.role();
         String cause = byCatalog;
@@ -97,7 +97,7 @@ public final class PoolClientAccess {
         return cause == null || allowed.allows(name)
                 ? Optional.empty()
                 : Optional.of(
-                        Defect.urgent(
+                        ReadinessFinding.urgent(
                                 node,
                                 "refuses new logins of role %s to database %s through pool %s, because %s%s"
                                         .formatted(
@@ -122,11 +122,12 @@ public final class PoolClientAccess {
                 from != null
                         && (primary.clients().stream()
                                         .anyMatch(session -> session.address().equals(from))
-                                || (hba.let(client.database(), monitor, from, mode)
+                                || (hba.databaseAccess(client.database(), monitor, from, mode)
                                                 == HbaRules.Access.YES
                                         && !acceptsASession(hba, client)));
         return from != null && seen
-                ? hba.let(client.database(), client.role(), from, mode) == HbaRules.Access.NO
+                ? hba.databaseAccess(client.database(), client.role(), from, mode)
+                        == HbaRules.Access.NO
                 : hba.refusesEverywhere(client.database(), client.role());
     }
 
@@ -141,7 +142,7 @@ public final class PoolClientAccess {
                                         && session.database().equals(client.database()))
                 .anyMatch(
                         session ->
-                                hba.let(
+                                hba.databaseAccess(
                                                 session.database(),
                                                 session.role(),
                                                 session.address(),

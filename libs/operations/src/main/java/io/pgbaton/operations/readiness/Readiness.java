@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  *     "whether"
  */
 public record Readiness(
-        List<Defect> defects, SortedMap<String, String> unknown, List<Defect> unchecked) {
+        List<ReadinessFinding> defects,
+        SortedMap<String, String> unknown,
+        List<ReadinessFinding> unchecked) {
 
     /** The result with no known problems. */
     public static final Readiness GOOD = new Readiness(List.of());
@@ -54,12 +56,12 @@ public record Readiness(
     }
 
     /** Creates a result in which nothing is unknown or unchecked. */
-    public Readiness(List<Defect> defects) {
+    public Readiness(List<ReadinessFinding> defects) {
         this(defects, new TreeMap<>());
     }
 
     /** Creates a result with no {@code unchecked} entries. */
-    public Readiness(List<Defect> defects, SortedMap<String, String> unknown) {
+    public Readiness(List<ReadinessFinding> defects, SortedMap<String, String> unknown) {
         this(defects, unknown, List.of());
     }
 
@@ -83,22 +85,22 @@ public record Readiness(
     public static Readiness of(
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
-            Collection<Defect> tried,
+            Collection<ReadinessFinding> tried,
             Instant now) {
-        return of(Keeper.PGBATON, spec, nodes, tried, now);
+        return of(ManagedBy.PGBATON, spec, nodes, tried, now);
     }
 
     /** Applies the readiness rules to a cluster that is run by the given manager. */
     public static Readiness of(
-            Keeper keeper,
+            ManagedBy keeper,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
-            Collection<Defect> tried,
+            Collection<ReadinessFinding> tried,
             Instant now) {
-        List<Defect> found = new ArrayList<>(tried);
+        List<ReadinessFinding> found = new ArrayList<>(tried);
         SortedMap<String, String> unknown = new TreeMap<>();
         boolean synchronous =
-                keeper == Keeper.PGBATON
+                keeper == ManagedBy.PGBATON
                         || nodes.values().stream()
                                 .anyMatch(of -> !of.inRecovery() && namesStandbys(of.settings()));
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -107,27 +109,29 @@ public record Readiness(
                 continue;
             }
             if (node.promotable()) {
-                found.addAll(shut(keeper, spec, node.name(), fitness, nodes, unknown));
+                found.addAll(hbaBlockers(keeper, spec, node.name(), fitness, nodes, unknown));
                 Duration delay = fitness.settings().time("recovery_min_apply_delay");
                 if (!delay.isZero()) {
                     found.add(
-                            Defect.weak(
+                            ReadinessFinding.weak(
                                     node.name(),
                                     "recovery_min_apply_delay is %s, and a failover waits for its replay: %s"
                                             .formatted(
-                                                    Quantity.text(delay),
+                                                    Quantity.format(delay),
                                                     delayRemedy(keeper, spec, nodes))));
                 }
             }
             if (node.promotable() || !fitness.inRecovery()) {
-                found.addAll(asPrimary(keeper, node.name(), fitness.settings(), synchronous));
+                found.addAll(
+                        defectsAsPrimary(keeper, node.name(), fitness.settings(), synchronous));
             }
-            if (keeper == Keeper.PGBATON) {
-                found.addAll(forPgbaton(node.name(), fitness));
+            if (keeper == ManagedBy.PGBATON) {
+                found.addAll(checkGrantsAndTimeouts(node.name(), fitness));
             }
-            found.addAll(toMend(keeper, spec, node.name(), fitness));
+            found.addAll(rewindAndDurabilityFindings(keeper, spec, node.name(), fitness));
             found.addAll(LoginFitness.of(spec, node.name(), fitness.logins(), now));
-            LoginFitness.withoutReplication(spec, node.name(), fitness.profile().authentication())
+            LoginFitness.checkReplicationAttribute(
+                            spec, node.name(), fitness.profile().authentication())
                     .ifPresent(found::add);
             found.addAll(SettingsFitness.of(keeper, spec, nodes, node.name(), fitness));
             found.addAll(
@@ -135,13 +139,13 @@ public record Readiness(
                             keeper,
                             spec,
                             node.name(),
-                            WalFitness.withDelayed(fitness.wal(), nodes),
+                            WalFitness.withDelayedSlotsActive(fitness.wal(), nodes),
                             fitness.settings()));
             found.addAll(fitness.headroom().defects(node.name()));
             Instant end = fitness.certifiedUntil();
             if (end != null && end.isBefore(now.plus(RENEWAL))) {
                 found.add(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 node.name(),
                                 "has a TLS certificate that expires on %s; renew it"
                                         .formatted(LocalDate.ofInstant(end, ZoneOffset.UTC))));
@@ -151,17 +155,17 @@ public record Readiness(
     }
 
     /** Applies the single-server readiness rules to a server whose settings Patroni manages. */
-    public static List<Defect> ofServer(
+    public static List<ReadinessFinding> ofServer(
             ClusterSpec spec,
             String node,
             ServerSettings settings,
-            KeptWal wal,
+            WalRetention wal,
             Headroom headroom) {
-        List<Defect> found =
-                new ArrayList<>(WalFitness.of(Keeper.PATRONI, spec, node, wal, settings));
+        List<ReadinessFinding> found =
+                new ArrayList<>(WalFitness.of(ManagedBy.PATRONI, spec, node, wal, settings));
         found.addAll(headroom.defects(node));
-        SettingsFitness.flaws(node, settings).ifPresent(found::add);
-        found.addAll(asPrimary(Keeper.PATRONI, node, settings, namesStandbys(settings)));
+        SettingsFitness.checkConfigFileErrors(node, settings).ifPresent(found::add);
+        found.addAll(defectsAsPrimary(ManagedBy.PATRONI, node, settings, namesStandbys(settings)));
         return found;
     }
 
@@ -174,24 +178,25 @@ public record Readiness(
      *
      * @param synchronous whether the cluster relies on synchronous replication
      */
-    private static List<Defect> asPrimary(
-            Keeper keeper, String node, ServerSettings settings, boolean synchronous) {
-        List<Defect> found = new ArrayList<>();
+    private static List<ReadinessFinding> defectsAsPrimary(
+            ManagedBy keeper, String node, ServerSettings settings, boolean synchronous) {
+        List<ReadinessFinding> found = new ArrayList<>();
         if (synchronous) {
             settings.version()
                     .synchronousCommitDefect()
-                    .ifPresent(text -> found.add(Defect.weak(node, text)));
+                    .ifPresent(text -> found.add(ReadinessFinding.weak(node, text)));
         }
         Duration idle = settings.idleSlotTimeout();
         if (!idle.isZero()) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "%s is %s: as the primary it invalidates the replication slot of a standby that is down for longer, and that standby may then have to be re-cloned; limit WAL with max_slot_wal_keep_size instead; %s"
                                     .formatted(
                                             ServerSettings.IDLE_SLOTS,
-                                            Quantity.text(idle),
-                                            keeper.load(ServerSettings.IDLE_SLOTS, "0"))));
+                                            Quantity.format(idle),
+                                            keeper.setAndReloadAdvice(
+                                                    ServerSettings.IDLE_SLOTS, "0"))));
         }
         return found;
     }
@@ -200,8 +205,8 @@ public record Readiness(
      * Reports the nodes that this node's pg_hba.conf would prevent from streaming or rewinding once
      * it is the primary.
      */
-    private static List<Defect> shut(
-            Keeper keeper,
+    private static List<ReadinessFinding> hbaBlockers(
+            ManagedBy keeper,
             ClusterSpec spec,
             String node,
             NodeFitness fitness,
@@ -228,14 +233,15 @@ public record Readiness(
                     if (other.equals(node)) {
                         return;
                     }
-                    HbaRules.Access follows = hba.letFollow(role.user(), of.address(), mode);
+                    HbaRules.Access follows =
+                            hba.replicationAccess(role.user(), of.address(), mode);
                     if (follows == HbaRules.Access.NO) {
                         // Only pgbaton performs switchovers, after which the old primary must
                         // stream immediately.
-                        (of.inRecovery() || keeper == Keeper.PGBATON ? following : returning)
+                        (of.inRecovery() || keeper == ManagedBy.PGBATON ? following : returning)
                                 .add(from);
-                    } else if (keeper == Keeper.PGBATON
-                            && hba.let("postgres", role.user(), of.address(), mode)
+                    } else if (keeper == ManagedBy.PGBATON
+                            && hba.databaseAccess("postgres", role.user(), of.address(), mode)
                                     == HbaRules.Access.NO) {
                         rebuilt.add(from);
                     }
@@ -249,24 +255,24 @@ public record Readiness(
                     "whether it accepts replication connections by %s from %s: its pg_hba.conf uses samenet or host names"
                             .formatted(role.user(), String.join(", ", open)));
         }
-        List<Defect> found = new ArrayList<>();
+        List<ReadinessFinding> found = new ArrayList<>();
         if (!following.isEmpty()) {
             found.add(
-                    Defect.unfit(
+                    ReadinessFinding.unfit(
                             node,
                             "has no line for replication by %s from %s in its pg_hba.conf: once it is the primary, a standby there could not stream from it; add the line, and reload"
                                     .formatted(role.user(), String.join(", ", following))));
         }
         if (!returning.isEmpty()) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "has no line for replication by %s from %s in its pg_hba.conf: after a failover the old primary could not rejoin from that address; add the line, and reload"
                                     .formatted(role.user(), String.join(", ", returning))));
         }
         if (!rebuilt.isEmpty()) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "has no line for database postgres by %s from %s in its pg_hba.conf: once it is the primary, an old primary could not rejoin with pg_rewind"
                                     .formatted(role.user(), String.join(", ", rebuilt))));
@@ -277,31 +283,31 @@ public record Readiness(
     /**
      * Checks the grants and timeouts that only pgbaton's own failure detection and failover need.
      */
-    private static List<Defect> forPgbaton(String node, NodeFitness fitness) {
-        List<Defect> found = new ArrayList<>();
+    private static List<ReadinessFinding> checkGrantsAndTimeouts(String node, NodeFitness fitness) {
+        List<ReadinessFinding> found = new ArrayList<>();
         NodeFitness.Grants grants = fitness.grants();
         if (!grants.made()) {
             found.add(
-                    Defect.stuck(
+                    ReadinessFinding.stuck(
                             node,
                             "tables or functions of schema pgbaton are missing: run grants.sql again"
                                     + " on the primary"));
         } else if (!grants.needed().isEmpty()) {
-            found.add(Defect.stuck(node, missing(grants.needed())));
+            found.add(ReadinessFinding.stuck(node, missing(grants.needed())));
         }
         if (!grants.useful().isEmpty()) {
-            found.add(Defect.weak(node, missing(grants.useful())));
+            found.add(ReadinessFinding.weak(node, missing(grants.useful())));
         }
         for (String setting : List.of("wal_sender_timeout", "wal_receiver_timeout")) {
             Duration value = fitness.settings().time(setting);
             if (value.isZero() || value.compareTo(LATE) > 0) {
                 found.add(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 node,
                                 "%s is %s: an unresponsive primary is detected late; 3s is recommended"
                                         .formatted(
                                                 setting,
-                                                value.isZero() ? "off" : Quantity.text(value))));
+                                                value.isZero() ? "off" : Quantity.format(value))));
             }
         }
         return found;
@@ -312,7 +318,7 @@ public record Readiness(
      * promotion only if another promotable standby remains.
      */
     private static String delayRemedy(
-            Keeper keeper, ClusterSpec spec, Map<String, NodeFitness> nodes) {
+            ManagedBy keeper, ClusterSpec spec, Map<String, NodeFitness> nodes) {
         boolean another =
                 spec.nodes().stream()
                         .filter(ClusterSpec.Node::promotable)
@@ -325,35 +331,35 @@ public record Readiness(
                                                         .time("recovery_min_apply_delay")
                                                         .isZero());
         return another
-                ? keeper.neverPromote()
+                ? keeper.neverPromoteAdvice()
                 : "remove the delay, or add a promotable standby without one";
     }
 
-    private static List<Defect> toMend(
-            Keeper keeper, ClusterSpec spec, String node, NodeFitness fitness) {
-        List<Defect> found = new ArrayList<>();
+    private static List<ReadinessFinding> rewindAndDurabilityFindings(
+            ManagedBy keeper, ClusterSpec spec, String node, NodeFitness fitness) {
+        List<ReadinessFinding> found = new ArrayList<>();
         ServerSettings settings = fitness.settings();
         if (!fitness.rewindable() && settings.isOffNow("full_page_writes")) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "full_page_writes is off: pg_rewind cannot be used, so an old primary has to be re-cloned; "
-                                    + keeper.load("full_page_writes", "on")));
+                                    + keeper.setAndReloadAdvice("full_page_writes", "on")));
         }
         if (!fitness.rewindable()
                 && settings.isOffNow("wal_log_hints")
                 && settings.isOffNow("data_checksums")) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "wal_log_hints and data checksums are off: pg_rewind cannot be used, so as an old primary it would have to be re-cloned; %s, then %s"
                                     .formatted(
-                                            keeper.set("wal_log_hints", "on"),
+                                            keeper.setAdvice("wal_log_hints", "on"),
                                             keeper.restart(spec, node))));
         }
         if (!fitness.weak().isEmpty()) {
             found.add(
-                    Defect.weak(
+                    ReadinessFinding.weak(
                             node,
                             "a failover can lose commits of "
                                     + String.join(", ", fitness.weak())
@@ -369,14 +375,14 @@ public record Readiness(
 
     /** Returns whether clients are affected now, or the next failover may be impossible. */
     public boolean isCritical() {
-        return defects.stream().anyMatch(found -> found.weight() != Defect.Weight.WEAK);
+        return defects.stream().anyMatch(found -> found.weight() != ReadinessFinding.Weight.WEAK);
     }
 
     /** Returns the reasons why the node must not be promoted, if there are any. */
-    public Optional<String> against(String node) {
+    public Optional<String> promotionBlockers(String node) {
         return joined(
                 defects.stream()
-                        .filter(Defect::bars)
+                        .filter(ReadinessFinding::blocksSwitchover)
                         .filter(found -> found.node().equals(node))
                         .toList());
     }
@@ -385,22 +391,25 @@ public record Readiness(
      * Returns, by node name, why pgbaton cannot change a node, as every failover or switchover
      * must.
      */
-    public SortedMap<String, String> stuck() {
+    public SortedMap<String, String> unmodifiableNodes() {
         SortedMap<String, String> stuck = new TreeMap<>();
         defects.stream()
-                .filter(found -> found.weight() == Defect.Weight.STUCK)
+                .filter(found -> found.weight() == ReadinessFinding.Weight.STUCK)
                 .forEach(found -> stuck.merge(found.node(), found.text(), (a, b) -> a + "; " + b));
         return stuck;
     }
 
-    private static Optional<String> joined(List<Defect> defects) {
+    private static Optional<String> joined(List<ReadinessFinding> defects) {
         return defects.isEmpty()
                 ? Optional.empty()
-                : Optional.of(defects.stream().map(Defect::text).collect(Collectors.joining("; ")));
+                : Optional.of(
+                        defects.stream()
+                                .map(ReadinessFinding::text)
+                                .collect(Collectors.joining("; ")));
     }
 
     /** Returns one message for each problem. A problem that several nodes share is listed once. */
-    public List<String> told() {
+    public List<String> messages() {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         defects.forEach(
                 found ->
@@ -409,7 +418,7 @@ public record Readiness(
         return nodes.entrySet().stream()
                 .map(
                         found ->
-                                found.getValue().contains(Defect.CLUSTER)
+                                found.getValue().contains(ReadinessFinding.CLUSTER)
                                         ? found.getKey()
                                         : String.join(", ", found.getValue())
                                                 + ": "

@@ -53,12 +53,12 @@ public final class RecentUsage implements DatabaseUsage.Source {
     }
 
     /** Clears the cache, so that the next calls query the server. */
-    public void forget() {
+    public void clear() {
         answers.clear();
     }
 
     private Answer read(String node, String database) {
-        Login login = Login.look(spec.credentials().control(), database);
+        Login login = Login.readOnly(spec.credentials().control(), database);
         try (Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, PATIENCE)) {
             new ProfileReader(PATIENCE).begin(session);
             return new Answer(nanos.getAsLong(), DatabaseUsage.read(session, PATIENCE), null);

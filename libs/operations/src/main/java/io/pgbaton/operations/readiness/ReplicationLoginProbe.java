@@ -55,10 +55,10 @@ public final class ReplicationLoginProbe {
     /**
      * Tests the login from the source node to each target in turn, and returns one result for each.
      */
-    public List<LoginAttempt> from(String source, List<String> targets) {
+    public List<LoginAttempt> probeFrom(String source, List<String> targets) {
         List<LoginAttempt> attempts = new ArrayList<>();
         String untested = "the current grants.sql has not been run";
-        Login login = Login.look(spec.credentials().control(), ControlSession.DATABASE);
+        Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session =
                 dialer.connect(spec.nodeOrThrow(source).address(), login, PATIENCE)) {
             if (session.query(GRANTED, PATIENCE).isTrue()) {
@@ -78,12 +78,14 @@ public final class ReplicationLoginProbe {
 
     private LoginAttempt attempt(Session session, String source, String target)
             throws NodeException {
-        String conninfo = Conninfo.at(Conninfo.login(spec, target), routes.address(source, target));
-        String error = error(session, conninfo + STREAM);
+        String conninfo =
+                Conninfo.withHostaddr(
+                        Conninfo.forReplicationLogin(spec, target), routes.address(source, target));
+        String error = tryLogin(session, conninfo + STREAM);
         if (error != null) {
             return new LoginAttempt(source, target, Result.FAILED, error);
         }
-        error = error(session, conninfo + REWIND);
+        error = tryLogin(session, conninfo + REWIND);
         return error == null
                 ? new LoginAttempt(source, target, Result.SUCCEEDED, "")
                 : new LoginAttempt(source, target, Result.NO_REWIND, error);
@@ -93,7 +95,7 @@ public final class ReplicationLoginProbe {
      * Returns the login's error, or null on success. Retries once after a timeout, which may only
      * mean that the host was busy.
      */
-    private @Nullable String error(Session session, String conninfo) throws NodeException {
+    private @Nullable String tryLogin(Session session, String conninfo) throws NodeException {
         String sql =
                 "select pgbaton.test_replication_login(%s, %s)"
                         .formatted(

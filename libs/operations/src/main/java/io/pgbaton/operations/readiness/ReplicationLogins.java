@@ -29,7 +29,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
     /** Adds the login results to the findings from the nodes' catalogs and configuration files. */
     public Readiness addTo(Readiness found, ClusterSpec spec) {
         ClusterSpec.Replication role = spec.credentials().replication();
-        List<Defect> defects = new ArrayList<>(found.defects());
+        List<ReadinessFinding> defects = new ArrayList<>(found.defects());
         SortedMap<String, String> unknown = new TreeMap<>(found.unknown());
         grouped(attempts, LoginAttempt::to)
                 .forEach(
@@ -43,7 +43,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                                 // left unknown.
                                 unknown.remove(target);
                             }
-                            untested(List.of(target))
+                            untestedReason(List.of(target))
                                     .ifPresent(
                                             why ->
                                                     unknown.put(
@@ -57,7 +57,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
     /**
      * Returns why a login to one of the given nodes was not tested, or empty if all were tested.
      */
-    public Optional<String> untested(Collection<String> targets) {
+    public Optional<String> untestedReason(Collection<String> targets) {
         return attempts.stream()
                 .filter(attempt -> isUntested(attempt) && targets.contains(attempt.to()))
                 .map(LoginAttempt::detail)
@@ -72,7 +72,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
      * Returns one finding for a group of attempts with the same target and result, unless they
      * succeeded or were not tested.
      */
-    private static Optional<Defect> defect(List<LoginAttempt> alike, ClusterSpec spec) {
+    private static Optional<ReadinessFinding> defect(List<LoginAttempt> alike, ClusterSpec spec) {
         ClusterSpec.Replication role = spec.credentials().replication();
         LoginAttempt first = alike.getFirst();
         String who =
@@ -85,7 +85,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
         return switch (first.result()) {
             case FAILED ->
                     Optional.of(
-                            Defect.unfit(
+                            ReadinessFinding.unfit(
                                     first.to(),
                                     "%s cannot log in to this node as the replication role %s (%s), so streaming from it cannot start, or resume after an interruption: %s"
                                             .formatted(
@@ -95,7 +95,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                                                     first.remedy(role))));
             case NO_REWIND ->
                     Optional.of(
-                            Defect.weak(
+                            ReadinessFinding.weak(
                                     first.to(),
                                     "%s cannot log in to database postgres on this node as the replication role %s (%s), which pg_rewind needs to rejoin an old primary: %s"
                                             .formatted(

@@ -106,12 +106,12 @@ public record ServerSettings(
          * Returns whether the setting comes from the server's command line, so that no file can
          * change it.
          */
-        boolean isFixed() {
+        boolean isSetOnCommandLine() {
             return source.equals("command line");
         }
 
         /** Returns whether the setting is set for a role or database, which overrides the files. */
-        boolean isOfSessions() {
+        boolean isSetForRoleOrDatabase() {
             return source.equals("user")
                     || source.equals("database")
                     || source.equals("database user")
@@ -139,7 +139,7 @@ public record ServerSettings(
      * Returns whether a Boolean setting will be off at the next start, in any spelling that
      * PostgreSQL accepts.
      */
-    boolean isOff(String name) {
+    boolean isOffAtNextStart(String name) {
         String next = get(name).next().toLowerCase(Locale.ROOT);
         return next.equals("0")
                 || next.equals("of")
@@ -178,7 +178,7 @@ public record ServerSettings(
     }
 
     /** Returns a copy with additional errors from the server's other configuration files. */
-    public ServerSettings with(List<String> more) {
+    public ServerSettings withErrors(List<String> more) {
         List<String> all = new ArrayList<>(flaws);
         all.addAll(more);
         return new ServerSettings(byName, all, reloads);

@@ -93,7 +93,8 @@ final class SettingDifferences {
                                     "incremental backups would fail",
                                     "summarize_wal"),
                             rules(
-                                    (primary, standby) -> limit(standby, -1) < limit(primary, -1),
+                                    (primary, standby) ->
+                                            parseLimit(standby, -1) < parseLimit(primary, -1),
                                     "work that succeeds now could hit that limit",
                                     "temp_file_limit max_logical_replication_workers max_active_replication_origins"))
                     .flatMap(List::stream)
@@ -161,11 +162,11 @@ final class SettingDifferences {
     static void compare(NodePair pair, ClusterSpec spec) {
         SettingDifferences differences = new SettingDifferences(pair);
         differences.tls();
-        differences.listening();
+        differences.compareListenAddresses();
         differences.archiving(spec);
         PRELOADS.forEach(differences::preloaded);
         RULES.forEach(differences::apply);
-        differences.qualified();
+        differences.compareDottedSettings();
     }
 
     private void apply(Rule rule) {
@@ -177,7 +178,7 @@ final class SettingDifferences {
     }
 
     private void report(String name, boolean outage, String effect) {
-        pair.differs(
+        pair.reportDifference(
                 name,
                 outage,
                 "%s is '%s', but '%s' on the primary: after a failover %s; set it as on the primary"
@@ -210,7 +211,7 @@ final class SettingDifferences {
      * Compares {@code listen_addresses} by kind and number only, because each host has its own
      * addresses.
      */
-    private void listening() {
+    private void compareListenAddresses() {
         Set<String> primary = list(pair.primary.setting("listen_addresses"));
         Set<String> standby = list(pair.standby.setting("listen_addresses"));
         if (!Collections.disjoint(standby, WILDCARDS)) {
@@ -234,7 +235,7 @@ final class SettingDifferences {
     }
 
     private void archiving(ClusterSpec spec) {
-        String primary = archiver(pair.primary, spec.node(pair.primaryName()));
+        String primary = normalizedArchiver(pair.primary, spec.node(pair.primaryName()));
         if (pair.primary.setting("archive_mode").equals("off") || primary.isEmpty()) {
             return;
         }
@@ -243,14 +244,14 @@ final class SettingDifferences {
             report("archive_mode", false, lost);
             return;
         }
-        String standby = archiver(pair.standby, spec.node(pair.standbyName()));
+        String standby = normalizedArchiver(pair.standby, spec.node(pair.standbyName()));
         if (!standby.equals(primary)) {
             // The commands are not shown, because they may contain credentials.
             String name =
                     pair.primary.setting("archive_library").isEmpty()
                             ? "archive_command"
                             : "archive_library";
-            pair.differs(
+            pair.reportDifference(
                     name,
                     false,
                     standby.isEmpty()
@@ -262,7 +263,7 @@ final class SettingDifferences {
         apply(
                 new Rule(
                         "archive_timeout",
-                        (of, to) -> limit(to, 0) > limit(of, 0),
+                        (of, to) -> parseLimit(to, 0) > parseLimit(of, 0),
                         "the archive could lag further behind"));
     }
 
@@ -270,7 +271,7 @@ final class SettingDifferences {
      * Returns a node's archive command or library without node-specific names, paths and numbers,
      * or an empty string if it has none.
      */
-    private static String archiver(NodeProfile profile, Optional<ClusterSpec.Node> node) {
+    private static String normalizedArchiver(NodeProfile profile, Optional<ClusterSpec.Node> node) {
         String library = profile.setting("archive_library");
         String command = library.isEmpty() ? profile.setting("archive_command") : library;
         List<String> own =
@@ -298,7 +299,7 @@ final class SettingDifferences {
                     .filter(library -> !library.equals("libpqwalreceiver"))
                     .forEach(
                             library ->
-                                    pair.differs(
+                                    pair.reportDifference(
                                             "library:" + library,
                                             false,
                                             "%s lacks %s, which the primary loads: after a failover it would not work; add it%s"
@@ -315,14 +316,14 @@ final class SettingDifferences {
      * Compares the settings with a dot in their name. Their values are not shown, because they may
      * be secrets.
      */
-    private void qualified() {
+    private void compareDottedSettings() {
         pair.primary
                 .settings()
                 .forEach(
                         (name, value) -> {
                             String standby = pair.standby.settings().get(name);
                             if (BEHAVIORAL.matcher(name).matches() && standby != null) {
-                                qualified(name, value, standby);
+                                compareDottedSettings(name, value, standby);
                             }
                         });
         Map<String, String> primary = pair.primary.customSettings();
@@ -332,15 +333,15 @@ final class SettingDifferences {
                     (name, value) -> {
                         if (!OPERATIONAL.matcher(name).matches()
                                 && !pair.standby.settings().containsKey(name)) {
-                            qualified(name, value, standby.get(name));
+                            compareDottedSettings(name, value, standby.get(name));
                         }
                     });
         }
     }
 
-    private void qualified(String name, String primary, @Nullable String standby) {
+    private void compareDottedSettings(String name, String primary, @Nullable String standby) {
         if (!primary.equals(standby)) {
-            pair.differs(
+            pair.reportDifference(
                     name,
                     false,
                     "%s %s: after a failover %s; set it as on the primary"
@@ -387,7 +388,7 @@ final class SettingDifferences {
      * Parses the number at the start of a value, mapping the value that means "no limit" to {@code
      * Long.MAX_VALUE}.
      */
-    private static long limit(String value, long unlimited) {
+    private static long parseLimit(String value, long unlimited) {
         Matcher number = Pattern.compile("-?\\d{1,18}").matcher(value);
         long limit = number.lookingAt() ? Long.parseLong(number.group()) : unlimited;
         return limit == unlimited ? Long.MAX_VALUE : limit;

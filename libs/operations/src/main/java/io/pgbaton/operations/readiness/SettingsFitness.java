@@ -20,13 +20,13 @@ final class SettingsFitness {
 
     private static final String CORRECT = "; fix the error, and reload";
 
-    private final Keeper keeper;
+    private final ManagedBy keeper;
     private final ClusterSpec spec;
     private final Map<String, NodeFitness> nodes;
     private final String node;
     private final NodeFitness fitness;
     private final ServerSettings settings;
-    private final List<Defect> found = new ArrayList<>();
+    private final List<ReadinessFinding> found = new ArrayList<>();
 
     /**
      * The settings that were already reported, and need not be reported again as pending a restart.
@@ -34,7 +34,7 @@ final class SettingsFitness {
     private final Set<String> told = new HashSet<>();
 
     private SettingsFitness(
-            Keeper keeper,
+            ManagedBy keeper,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
             String node,
@@ -52,8 +52,8 @@ final class SettingsFitness {
      *
      * @param nodes all nodes that could be queried
      */
-    static List<Defect> of(
-            Keeper keeper,
+    static List<ReadinessFinding> of(
+            ManagedBy keeper,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
             String node,
@@ -61,14 +61,14 @@ final class SettingsFitness {
         return new SettingsFitness(keeper, spec, nodes, node, fitness).defects();
     }
 
-    private List<Defect> defects() {
-        flaws(node, settings).ifPresent(found::add);
-        if (keeper == Keeper.PGBATON) {
+    private List<ReadinessFinding> defects() {
+        checkConfigFileErrors(node, settings).ifPresent(found::add);
+        if (keeper == ManagedBy.PGBATON) {
             written();
         }
         targets();
-        ServerSettings.LIMITS.forEach(this::limit);
-        if (settings.isOff("hot_standby")) {
+        ServerSettings.LIMITS.forEach(this::checkLimit);
+        if (settings.isOffAtNextStart("hot_standby")) {
             tell(
                     "hot_standby",
                     "hot_standby is off: as a standby it accepts no connections, so a failover cannot"
@@ -77,8 +77,8 @@ final class SettingsFitness {
         }
         level();
         if (leads()) {
-            room();
-            old();
+            checkSendersAndSlots();
+            checkWalKeepSize();
         }
         List<String> waiting =
                 settings.byName().entrySet().stream()
@@ -93,17 +93,17 @@ final class SettingsFitness {
                                     String.join(", ", waiting),
                                     isTooLow()
                                             ? "raise its limits to the primary's before restarting it"
-                                            : restart()));
+                                            : restartAdvice()));
         }
         return found;
     }
 
     /** Reports the errors in a server's configuration files, if there are any. */
-    static Optional<Defect> flaws(String node, ServerSettings settings) {
+    static Optional<ReadinessFinding> checkConfigFileErrors(String node, ServerSettings settings) {
         String flaws = String.join(", ", settings.flaws());
         if (!settings.reloads()) {
             return Optional.of(
-                    Defect.stuck(
+                    ReadinessFinding.stuck(
                             node,
                             "can no longer reload its configuration files, and would fail to start: "
                                     + flaws
@@ -111,25 +111,26 @@ final class SettingsFitness {
         }
         return flaws.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Defect.weak(node, "would fail to restart: " + flaws + CORRECT));
+                : Optional.of(
+                        ReadinessFinding.weak(node, "would fail to restart: " + flaws + CORRECT));
     }
 
     private void written() {
         for (String name : ServerSettings.WRITTEN) {
             ServerSettings.Setting setting = settings.get(name);
-            if (setting.isFixed()) {
+            if (setting.isSetOnCommandLine()) {
                 found.add(
-                        Defect.stuck(
+                        ReadinessFinding.stuck(
                                 node,
                                 name
                                         + " is set on the server's command line, so a failover cannot change"
                                         + " it; remove it from the command line, and restart"));
-            } else if (setting.isOfSessions() && setting.now().equals("on")) {
+            } else if (setting.isSetForRoleOrDatabase() && setting.now().equals("on")) {
                 found.add(
-                        Defect.stuck(
+                        ReadinessFinding.stuck(
                                 node,
                                 "%1$s is on for pgbaton's sessions, which overrides the value that a failover sets: begin read write; alter %2$s reset %1$s; commit"
-                                        .formatted(name, owner(setting.source()))));
+                                        .formatted(name, alterTarget(setting.source()))));
             }
         }
     }
@@ -137,7 +138,7 @@ final class SettingsFitness {
     /**
      * Returns the target of the ALTER command that resets a setting, given the source of its value.
      */
-    private String owner(String source) {
+    private String alterTarget(String source) {
         String role = "role " + spec.credentials().control().user();
         return switch (source) {
             case "database" -> "database postgres";
@@ -169,15 +170,15 @@ final class SettingsFitness {
      * Compares a limit with its highest value among the nodes that are, or may become, this node's
      * primary.
      */
-    private void limit(String name) {
+    private void checkLimit(String name) {
         nodes.entrySet().stream()
                 .filter(other -> !other.getKey().equals(node))
                 .filter(other -> leads(other.getKey(), other.getValue()))
                 .max(Comparator.comparingLong(other -> other.getValue().settings().next(name)))
-                .ifPresent(most -> limit(name, most.getKey(), most.getValue()));
+                .ifPresent(most -> checkLimit(name, most.getKey(), most.getValue()));
     }
 
-    private void limit(String name, String other, NodeFitness most) {
+    private void checkLimit(String name, String other, NodeFitness most) {
         long theirs = most.settings().next(name);
         if (settings.next(name) >= theirs) {
             return;
@@ -197,8 +198,8 @@ final class SettingsFitness {
                         && settings.now(name) < most.settings().now(name);
         found.add(
                 stopped
-                        ? Defect.unfit(node, "has stopped replaying WAL: " + text)
-                        : Defect.weak(node, text));
+                        ? ReadinessFinding.unfit(node, "has stopped replaying WAL: " + text)
+                        : ReadinessFinding.weak(node, text));
     }
 
     private void level() {
@@ -209,7 +210,7 @@ final class SettingsFitness {
                         .anyMatch(primary -> level(primary.settings()) > own);
         if (own == 0) {
             found.add(
-                    Defect.unfit(
+                    ReadinessFinding.unfit(
                             node,
                             "wal_level is minimal: no standby could stream from it; "
                                     + set("wal_level", "replica")));
@@ -229,18 +230,18 @@ final class SettingsFitness {
     }
 
     /** Checks that the node has enough WAL senders and replication slots to be the primary. */
-    private void room() {
+    private void checkSendersAndSlots() {
         int others = spec.allNodes().size() - 1;
         // A broken connection lingers for a while alongside its new one. The decider needs two
         // more.
-        few("max_wal_senders", 2L * others + (keeper == Keeper.PGBATON ? 2 : 0));
+        few("max_wal_senders", 2L * others + (keeper == ManagedBy.PGBATON ? 2 : 0));
         long foreign =
                 fitness.wal().slots().stream().filter(slot -> !isOfAStandby(slot.name())).count();
         few("max_replication_slots", others + foreign + (spec.sites() == null ? 0 : 1));
     }
 
     private boolean isOfAStandby(String slot) {
-        return keeper == Keeper.PGBATON
+        return keeper == ManagedBy.PGBATON
                 ? slot.startsWith("pgbaton_")
                 : spec.nodes().stream()
                         .anyMatch(other -> SlotNames.suffix(other.name()).equals(slot));
@@ -260,13 +261,13 @@ final class SettingsFitness {
      * Checks that the node keeps WAL for its rejoin as an old primary, because pg_rewind reads its
      * WAL from before the failover.
      */
-    private void old() {
+    private void checkWalKeepSize() {
         if (settings.bytes("wal_keep_size") == 0) {
             tell(
                     "wal_keep_size",
                     "wal_keep_size is 0: as an old primary it could not be rewound, and would have to be"
                             + " re-cloned; "
-                            + keeper.load("wal_keep_size", "1GB"));
+                            + keeper.setAndReloadAdvice("wal_keep_size", "1GB"));
         }
     }
 
@@ -279,18 +280,20 @@ final class SettingsFitness {
     }
 
     private String set(String name, String value) {
-        String command = keeper.set(name, value);
-        return settings.get(name).now().equals(value) ? command : command + ", then " + restart();
+        String command = keeper.setAdvice(name, value);
+        return settings.get(name).now().equals(value)
+                ? command
+                : command + ", then " + restartAdvice();
     }
 
     /** Returns advice on restarting the node, or on what to do first if it would not start. */
-    private String restart() {
+    private String restartAdvice() {
         if (!settings.flaws().isEmpty()) {
             return "fix the errors in its configuration files before restarting it";
         }
-        return keeper == Keeper.PATRONI
+        return keeper == ManagedBy.PATRONI
                 ? keeper.restart(spec, node)
-                : belowThePrimary().orElseGet(() -> keeper.restart(spec, node));
+                : restartPrimaryFirstAdvice().orElseGet(() -> keeper.restart(spec, node));
     }
 
     /**
@@ -316,7 +319,7 @@ final class SettingsFitness {
      * Returns advice to restart the primary first if a limit is being lowered, because a standby
      * does not start with a lower limit than its running primary.
      */
-    private Optional<String> belowThePrimary() {
+    private Optional<String> restartPrimaryFirstAdvice() {
         for (Map.Entry<String, NodeFitness> primary : nodes.entrySet()) {
             ServerSettings theirs = primary.getValue().settings();
             for (String name : ServerSettings.LIMITS) {
@@ -328,7 +331,7 @@ final class SettingsFitness {
                                     .formatted(
                                             name,
                                             primary.getKey(),
-                                            keeper == Keeper.PGBATON
+                                            keeper == ManagedBy.PGBATON
                                                     ? " (pgbaton hold keeps that from causing a failover)"
                                                     : ""));
                 }
@@ -343,6 +346,6 @@ final class SettingsFitness {
     }
 
     private void weak(String text) {
-        found.add(Defect.weak(node, text));
+        found.add(ReadinessFinding.weak(node, text));
     }
 }

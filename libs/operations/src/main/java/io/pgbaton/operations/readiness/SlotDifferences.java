@@ -26,13 +26,13 @@ final class SlotDifferences {
                 cause(pair.standby, slot, copy)
                         .ifPresent(
                                 cause ->
-                                        pair.differs(
+                                        pair.reportDifference(
                                                 name,
                                                 false,
                                                 "the logical replication slot %s would be lost in a switchover or failover to this node, and its consumer would miss changes: %s"
                                                         .formatted(slot.name(), cause)));
             } else if (slot.active() && copy.isEmpty()) {
-                pair.differs(
+                pair.reportDifference(
                         name,
                         false,
                         "the physical replication slot %s is in use and would be lost in a switchover or failover to this node: have its consumer create the slot when it connects"

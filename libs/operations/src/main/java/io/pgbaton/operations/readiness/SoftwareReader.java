@@ -74,7 +74,7 @@ final class SoftwareReader {
         Row rights = queries.rows(RIGHTS).getFirst();
         Optional<List<Row>> files =
                 rights.is("superuser") || rights.is("granted")
-                        ? queries.attempt(rights.is("superuser") ? OWN_LISTING : GRANTED_LISTING)
+                        ? queries.tryQuery(rights.is("superuser") ? OWN_LISTING : GRANTED_LISTING)
                         : Optional.empty();
         Map<String, String> versions = collationVersions(queries);
         List<NodeProfile.DatabaseLocale> locales = new ArrayList<>();
@@ -82,7 +82,7 @@ final class SoftwareReader {
             locales.add(rights.is("versioned") ? locale(queries, row) : localeOf14(row, versions));
         }
         return new NodeProfile.Software(
-                queries.attempt(EXTENSIONS).map(SoftwareReader::extensions).orElse(null),
+                queries.tryQuery(EXTENSIONS).map(SoftwareReader::extensions).orElse(null),
                 files.map(SoftwareReader::libraries).orElse(null),
                 locales,
                 versions);
@@ -114,7 +114,7 @@ final class SoftwareReader {
             throws NodeException {
         Map<String, String> versions = new TreeMap<>();
         for (Row row : queries.rows(PROVIDERS)) {
-            queries.attempt(
+            queries.tryQuery(
                             "select pg_collation_actual_version(%s) as version"
                                     .formatted(row.text("oid")))
                     .map(rows -> rows.getFirst().nullable("version"))
@@ -130,7 +130,7 @@ final class SoftwareReader {
     private static NodeProfile.DatabaseLocale locale(CatalogQueries queries, Row row)
             throws NodeException {
         Optional<List<Row>> actual =
-                queries.attempt(
+                queries.tryQuery(
                         "select (select pg_database_collation_actual_version(oid) from pg_database where oid = %s) as version"
                                 .formatted(row.text("oid")));
         return new NodeProfile.DatabaseLocale(

@@ -13,7 +13,10 @@ import java.util.TreeMap;
  * depend on. The only I/O is that of the {@link DatabaseUsage.Source}.
  */
 public record StandbyComparison(
-        Keeper keeper, ClusterSpec spec, AllowedDifferences allowed, DatabaseUsage.Source usage) {
+        ManagedBy keeper,
+        ClusterSpec spec,
+        AllowedDifferences allowed,
+        DatabaseUsage.Source usage) {
 
     /**
      * Returns the differences between the primary and its promotable standbys.
@@ -34,7 +37,8 @@ public record StandbyComparison(
         Set<InetAddress> addresses = new HashSet<>();
         nodes.values().forEach(node -> addresses.addAll(node.addresses()));
         Readiness found =
-                CollationDifferences.outdated(primary.getKey(), primary.getValue(), allowed);
+                CollationDifferences.checkRecordedVersions(
+                        primary.getKey(), primary.getValue(), allowed);
         for (Map.Entry<String, NodeProfile> node : new TreeMap<>(nodes).entrySet()) {
             if (node.getValue().inRecovery()
                     && spec.node(node.getKey()).filter(ClusterSpec.Node::promotable).isPresent()) {
@@ -43,7 +47,7 @@ public record StandbyComparison(
                 SettingDifferences.compare(pair, spec);
                 ExtensionDifferences.compare(pair, survey);
                 CollationDifferences.compare(pair, survey);
-                if (keeper == Keeper.PGBATON) {
+                if (keeper == ManagedBy.PGBATON) {
                     // Other failover managers have their own ways to preserve slots.
                     SlotDifferences.compare(pair);
                 }

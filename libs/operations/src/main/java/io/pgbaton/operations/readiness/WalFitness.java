@@ -32,14 +32,18 @@ final class WalFitness {
      */
     private static final Pattern UPGRADE = Pattern.compile("pgbaton_(upgrade|back)_");
 
-    private final Keeper keeper;
+    private final ManagedBy keeper;
     private final ClusterSpec spec;
     private final String node;
-    private final KeptWal wal;
+    private final WalRetention wal;
     private final ServerSettings settings;
 
     private WalFitness(
-            Keeper keeper, ClusterSpec spec, String node, KeptWal wal, ServerSettings settings) {
+            ManagedBy keeper,
+            ClusterSpec spec,
+            String node,
+            WalRetention wal,
+            ServerSettings settings) {
         this.keeper = keeper;
         this.spec = spec;
         this.node = node;
@@ -47,8 +51,12 @@ final class WalFitness {
         this.settings = settings;
     }
 
-    static List<Defect> of(
-            Keeper keeper, ClusterSpec spec, String node, KeptWal wal, ServerSettings settings) {
+    static List<ReadinessFinding> of(
+            ManagedBy keeper,
+            ClusterSpec spec,
+            String node,
+            WalRetention wal,
+            ServerSettings settings) {
         return new WalFitness(keeper, spec, node, wal, settings).defects();
     }
 
@@ -56,13 +64,15 @@ final class WalFitness {
      * Counts the slots of running delayed standbys as active. After a failover or switchover such a
      * standby does not stream for the length of its delay, although it is not down.
      */
-    static KeptWal withDelayed(KeptWal wal, Map<String, NodeFitness> nodes) {
+    static WalRetention withDelayedSlotsActive(WalRetention wal, Map<String, NodeFitness> nodes) {
         String delayed =
                 nodes.entrySet().stream()
                         .filter(
                                 node ->
                                         node.getValue().inRecovery()
-                                                && !node.getValue().wal().equals(KeptWal.UNKNOWN))
+                                                && !node.getValue()
+                                                        .wal()
+                                                        .equals(WalRetention.UNKNOWN))
                         .filter(
                                 node ->
                                         !node.getValue()
@@ -71,14 +81,14 @@ final class WalFitness {
                                                 .isZero())
                         .map(node -> SlotNames.suffix(node.getKey()))
                         .collect(Collectors.joining("|", "pgbaton_(\\d+|delayed)_(", ")"));
-        List<KeptWal.Slot> slots =
+        List<WalRetention.Slot> slots =
                 wal.slots().stream()
                         .map(
                                 slot ->
                                         slot.name().matches(delayed)
                                                         && List.of("reserved", "extended")
                                                                 .contains(slot.status())
-                                                ? new KeptWal.Slot(
+                                                ? new WalRetention.Slot(
                                                         slot.name(),
                                                         true,
                                                         slot.kept(),
@@ -87,16 +97,17 @@ final class WalFitness {
                                                         null)
                                                 : slot)
                         .toList();
-        return new KeptWal(wal.size(), slots, wal.unarchived());
+        return new WalRetention(wal.size(), slots, wal.unarchived());
     }
 
-    private List<Defect> defects() {
-        List<Defect> found = new ArrayList<>();
-        for (KeptWal.Slot slot : wal.slots()) {
-            told(slot).ifPresent(text -> found.add(Defect.weak(node, text)));
+    private List<ReadinessFinding> defects() {
+        List<ReadinessFinding> found = new ArrayList<>();
+        for (WalRetention.Slot slot : wal.slots()) {
+            told(slot).ifPresent(text -> found.add(ReadinessFinding.weak(node, text)));
         }
-        if (wal.size() > most() && found.isEmpty()) {
-            found.add(Defect.weak(node, "pg_wal holds " + megabytes(wal.size()) + cause()));
+        if (wal.size() > warningThreshold() && found.isEmpty()) {
+            found.add(
+                    ReadinessFinding.weak(node, "pg_wal holds " + megabytes(wal.size()) + cause()));
         }
         return found;
     }
@@ -105,25 +116,25 @@ final class WalFitness {
      * Returns the WAL size above which to warn. It is well above the server's own settings, which
      * are not hard limits.
      */
-    private long most() {
+    private long warningThreshold() {
         long wanted = settings.bytes("max_wal_size") + settings.bytes("wal_keep_size");
         return Math.max(2 * wanted, wanted + OF_AN_ABSENCE);
     }
 
-    private Optional<String> told(KeptWal.Slot slot) {
-        Optional<String> standby = standby(slot.name());
+    private Optional<String> told(WalRetention.Slot slot) {
+        Optional<String> standby = nodeOfSlot(slot.name());
         if (standby.isPresent() && !slot.active()) {
-            Optional<String> gone = gone(standby.get(), slot);
+            Optional<String> gone = removedWalMessage(standby.get(), slot);
             if (gone.isPresent()) {
                 return gone;
             }
         }
         boolean upgrade = UPGRADE.matcher(slot.name()).lookingAt();
-        if (slot.kept() <= (slot.active() || upgrade ? most() : OF_AN_ABSENCE)) {
+        if (slot.kept() <= (slot.active() || upgrade ? warningThreshold() : OF_AN_ABSENCE)) {
             return Optional.empty();
         }
         String keeps = "retains " + megabytes(slot.kept()) + " of WAL for ";
-        String bound = bound();
+        String bound = describeRetentionLimit();
         if (standby.isPresent()) {
             return Optional.of(
                     slot.active()
@@ -134,7 +145,7 @@ final class WalFitness {
                                             standby.get(),
                                             since(slot.idleSince()),
                                             bound,
-                                            keeper == Keeper.PGBATON
+                                            keeper == ManagedBy.PGBATON
                                                     ? ", or remove it from the cluster file"
                                                     : ""));
         }
@@ -158,7 +169,7 @@ final class WalFitness {
     /**
      * Returns a message if WAL that an inactive standby needs has been removed, or is about to be.
      */
-    private Optional<String> gone(String standby, KeptWal.Slot slot) {
+    private Optional<String> removedWalMessage(String standby, WalRetention.Slot slot) {
         return switch (slot.status()) {
             case "lost" ->
                     Optional.of(
@@ -166,7 +177,7 @@ final class WalFitness {
                                     .formatted(
                                             standby,
                                             SlotInvalidation.cause(slot.invalidation()),
-                                            keeper.reclone(spec, standby)));
+                                            keeper.recloneAdvice(spec, standby)));
             case "unreserved" ->
                     Optional.of(
                             "is about to remove WAL that %s needs (max_slot_wal_keep_size): start that standby now"
@@ -176,7 +187,7 @@ final class WalFitness {
     }
 
     /** Returns a clause that says how far the retained WAL can grow. */
-    private String bound() {
+    private String describeRetentionLimit() {
         long most = settings.bytes("max_slot_wal_keep_size");
         return most < 0
                 ? "; this can grow until the disk is full (max_slot_wal_keep_size is not set)"
@@ -197,12 +208,13 @@ final class WalFitness {
      * Returns the node that a slot belongs to, recognizing pgbaton's slots of any epoch and
      * Patroni's slots.
      */
-    private Optional<String> standby(String slot) {
+    private Optional<String> nodeOfSlot(String slot) {
         Sites sites = spec.sites();
         if (sites != null && slot.equals(SlotNames.OTHER_SITE)) {
             return Optional.of("a node of site " + sites.other());
         }
-        String prefix = keeper == Keeper.PGBATON ? "pgbaton_(\\d+|delayed)_" : "(pgbaton_\\d+_)?";
+        String prefix =
+                keeper == ManagedBy.PGBATON ? "pgbaton_(\\d+|delayed)_" : "(pgbaton_\\d+_)?";
         return spec.allNodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(name -> slot.matches(prefix + SlotNames.suffix(name)))

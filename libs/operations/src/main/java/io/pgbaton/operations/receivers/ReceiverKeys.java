@@ -1,6 +1,6 @@
 package io.pgbaton.operations.receivers;
 
-import io.pgbaton.cluster.domain.StandingAlert;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.StoredSpec;
@@ -26,7 +26,7 @@ public final class ReceiverKeys {
      * Returns the key prefix of the alerts that were sent to any receiver and whose resolution has
      * not been sent yet.
      */
-    public static String toldPrefix() {
+    public static String sentAlertsPrefix() {
         return ROOT + "told/";
     }
 
@@ -34,8 +34,8 @@ public final class ReceiverKeys {
      * Returns the key prefix of the alerts that were sent to one receiver and whose resolution has
      * not been sent yet.
      */
-    public static String toldPrefix(String receiver) {
-        return toldPrefix() + receiver + "/";
+    public static String sentAlertsPrefix(String receiver) {
+        return sentAlertsPrefix() + receiver + "/";
     }
 
     /**
@@ -44,8 +44,8 @@ public final class ReceiverKeys {
      *
      * @param alert the alert's own path below {@link Key#alertsPrefix()}
      */
-    public static Key<StandingAlert> told(String receiver, String alert) {
-        return new Key<>(toldPrefix(receiver) + alert, StandingAlert.class);
+    public static Key<FiringAlert> sentAlert(String receiver, String alert) {
+        return new Key<>(sentAlertsPrefix(receiver) + alert, FiringAlert.class);
     }
 
     /** Returns the key prefix of all receivers' delivery statuses. */
@@ -62,7 +62,7 @@ public final class ReceiverKeys {
     }
 
     /** Returns the key prefix of the test notifications that operators have requested. */
-    public static String samplesPrefix() {
+    public static String testNotificationsPrefix() {
         return ROOT + "samples/";
     }
 
@@ -70,8 +70,8 @@ public final class ReceiverKeys {
      * Returns the key of a receiver's latest test notification, which exists until the requester
      * has read the result.
      */
-    public static Key<Sample> sample(String receiver) {
-        return new Key<>(samplesPrefix() + receiver, Sample.class);
+    public static Key<Sample> testNotification(String receiver) {
+        return new Key<>(testNotificationsPrefix() + receiver, Sample.class);
     }
 
     /** Returns the leased key of the gateway that currently sends the notifications. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Preparation {
 
     /** The node may start with its current data. */
-    record AsItIs(String why) implements Preparation {}
+    record StartUnchanged(String why) implements Preparation {}
 
     /** The node's role is not decided yet, so it must wait and check again. */
     record Wait(String why) implements Preparation {}
@@ -32,7 +32,7 @@ public sealed interface Preparation {
      *
      * @param cloneOnly whether it must be re-cloned, because a rewind is not safe
      */
-    record Follow(String primary, Epoch epoch, boolean cloneOnly) implements Preparation {}
+    record BecomeStandby(String primary, Epoch epoch, boolean cloneOnly) implements Preparation {}
 
     /**
      * The cluster's state in etcd, on which the decision is based.
@@ -42,13 +42,13 @@ public sealed interface Preparation {
      * @param refusal why the decider is not proceeding; null if nothing blocks it
      * @param epochs all recorded epochs
      */
-    record Known(
+    record EtcdState(
             @Nullable Topology topology,
             @Nullable Journal journal,
             @Nullable Refusal refusal,
             List<EpochRecord> epochs) {
 
-        public Known {
+        public EtcdState {
             epochs = List.copyOf(epochs);
         }
 
@@ -57,7 +57,7 @@ public sealed interface Preparation {
          * that it has promised. Returns empty if it was not chosen, or if that epoch was sealed, in
          * which case its promotion completed.
          */
-        public Optional<Fork> chosenAt(String node, Promise promise) {
+        public Optional<Fork> forkWhenChosen(String node, Promise promise) {
             return Stream.concat(
                             Stream.ofNullable(journal),
                             epochs.stream().map(EpochRecord::journal).filter(Objects::nonNull))
@@ -74,7 +74,7 @@ public sealed interface Preparation {
          * Returns whether the decider has found that the nodes know of later epochs than etcd. The
          * nodes must then be queried, so each has to start as if it had never been down.
          */
-        public boolean lost() {
+        public boolean etcdIsBehind() {
             return refusal != null && refusal.veto().equals(Refusal.ETCD_BEHIND);
         }
 
@@ -87,8 +87,8 @@ public sealed interface Preparation {
          * Returns whether the node may continue as the candidate of an epoch that was abandoned
          * since the last seal.
          */
-        private boolean mayGoOn(String node, Epoch sealed) {
-            return EpochRecord.mayGoOn(epochs, sealed).stream()
+        private boolean mayContinueAsCandidate(String node, Epoch sealed) {
+            return EpochRecord.candidatesWithAllCommits(epochs, sealed).stream()
                     .anyMatch(candidate -> candidate.node().equals(node));
         }
     }
@@ -102,7 +102,7 @@ public sealed interface Preparation {
      */
     record Node(String name, Promise promise, boolean standby, boolean mayReclone) {
 
-        private boolean onRecord(Known known, Epoch followed) {
+        private boolean mustBeRecloned(EtcdState known, Epoch followed) {
             return known.epochs().stream()
                     .anyMatch(record -> record.mustBeRecloned(name, promise, followed));
         }
@@ -112,7 +112,7 @@ public sealed interface Preparation {
          * nodes can then have the same timeline number, which pg_rewind cannot distinguish (I13, 6)
          * [V11].
          */
-        private boolean abandoned(Known known) {
+        private boolean abandoned(EtcdState known) {
             return known.epochs().stream()
                     .filter(epoch -> epoch.rule() != null && epoch.rule().primary().equals(name))
                     .max(Comparator.comparing(EpochRecord::epoch))
@@ -120,8 +120,9 @@ public sealed interface Preparation {
                     .isPresent();
         }
 
-        private Follow follow(Known known, String primary, Epoch epoch) {
-            return new Follow(primary, epoch, onRecord(known, epoch) || abandoned(known));
+        private BecomeStandby follow(EtcdState known, String primary, Epoch epoch) {
+            return new BecomeStandby(
+                    primary, epoch, mustBeRecloned(known, epoch) || abandoned(known));
         }
     }
 
@@ -129,14 +130,15 @@ public sealed interface Preparation {
      * Decides how the node may start. Never makes it follow a primary of an epoch below its promise
      * [V1].
      */
-    static Preparation of(Node node, Known known) {
+    static Preparation of(Node node, EtcdState known) {
         Topology topology = known.topology();
         Journal journal = known.journal();
         if (topology == null) {
-            return new AsItIs("the cluster is not adopted");
+            return new StartUnchanged("the cluster is not adopted");
         }
-        if (known.lost()) {
-            return new AsItIs("etcd has lost data, so the nodes' own records take precedence");
+        if (known.etcdIsBehind()) {
+            return new StartUnchanged(
+                    "etcd has lost data, so the nodes' own records take precedence");
         }
         boolean open =
                 journal != null
@@ -147,10 +149,11 @@ public sealed interface Preparation {
                 : sealed(node, known, topology);
     }
 
-    private static Preparation sealed(Node node, Known known, Topology topology) {
-        boolean rebuilt = node.onRecord(known, topology.epoch()) && node.mayReclone();
+    private static Preparation sealed(Node node, EtcdState known, Topology topology) {
+        boolean rebuilt = node.mustBeRecloned(known, topology.epoch()) && node.mayReclone();
         if (node.standby() && !rebuilt) {
-            return new AsItIs("it is a standby; the coordinator will point it to the primary");
+            return new StartUnchanged(
+                    "it is a standby; the coordinator will point it to the primary");
         }
         if (node.promise().epoch().compareTo(topology.epoch()) > 0) {
             return new Wait(
@@ -160,26 +163,27 @@ public sealed interface Preparation {
                             + topology.epoch());
         }
         return node.name().equals(topology.primary())
-                ? new AsItIs("it is the primary of epoch " + topology.epoch())
+                ? new StartUnchanged("it is the primary of epoch " + topology.epoch())
                 : node.follow(known, topology.primary(), topology.epoch());
     }
 
-    private static Preparation during(Node node, Known known, Journal open, Topology sealed) {
+    private static Preparation during(Node node, EtcdState known, Journal open, Topology sealed) {
         Journal.Candidate candidate = open.candidate();
         Epoch epoch = open.epoch();
         if (candidate != null && candidate.node().equals(node.name())) {
-            return new AsItIs("it is the candidate of epoch " + epoch);
+            return new StartUnchanged("it is the candidate of epoch " + epoch);
         }
-        boolean movable = !node.standby() || node.onRecord(known, epoch) && node.mayReclone();
-        if (movable && needed(node, known, open, sealed)) {
+        boolean movable = !node.standby() || node.mustBeRecloned(known, epoch) && node.mayReclone();
+        if (movable && neededToSeal(node, known, open, sealed)) {
             return node.follow(
                     known, candidate == null ? open.oldPrimary() : candidate.node(), epoch);
         }
         if (node.standby()) {
-            return new AsItIs("it is a standby; the coordinator will point it to the primary");
+            return new StartUnchanged(
+                    "it is a standby; the coordinator will point it to the primary");
         }
-        return asked(node, known, open, sealed.epoch())
-                ? new AsItIs("no other node can be the primary of epoch " + epoch)
+        return mayReturnAsPrimary(node, known, open, sealed.epoch())
+                ? new StartUnchanged("no other node can be the primary of epoch " + epoch)
                 : new Wait("a recovery to epoch " + epoch + " is in progress");
     }
 
@@ -190,9 +194,9 @@ public sealed interface Preparation {
      * enough voters revoked, so it has every commit that this node had acknowledged; an old primary
      * has all of its own commits.
      */
-    private static boolean needed(Node node, Known known, Journal open, Topology sealed) {
+    private static boolean neededToSeal(Node node, EtcdState known, Journal open, Topology sealed) {
         Refusal refusal = known.refusal();
-        return open.markedBy(sealed.rule())
+        return open.markerRule(sealed.rule())
                         .filter(rule -> rule.voters().contains(node.name()))
                         .isPresent()
                 && known.refused(open)
@@ -210,13 +214,14 @@ public sealed interface Preparation {
      * it never having gone down (I3). A forced failover is the exception: the missing voters that
      * its author vouches for may still follow this node.
      */
-    private static boolean asked(Node node, Known known, Journal open, Epoch sealed) {
+    private static boolean mayReturnAsPrimary(
+            Node node, EtcdState known, Journal open, Epoch sealed) {
         Refusal refusal = known.refusal();
         boolean oldPrimary = open.oldPrimary().equals(node.name());
         return oldPrimary && open.phase() == RecoveryPhase.READOPTING
-                || (oldPrimary || known.mayGoOn(node.name(), sealed))
+                || (oldPrimary || known.mayContinueAsCandidate(node.name(), sealed))
                         && open.phase() == RecoveryPhase.REVOKING
-                        && !open.ordered()
+                        && !open.forced()
                         && known.refused(open)
                         && refusal != null
                         && refusal.nodes().containsKey(node.name());

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
  *     alongside another
  */
 public record SitePreparation(
-        ClusterSpec spec, Preparation.Known known, @Nullable SiteRecord record) {
+        ClusterSpec spec, Preparation.EtcdState known, @Nullable SiteRecord record) {
     /**
      * The state that a running node of either site reports about itself.
      *
      * @param started its server's start time
      */
-    public record Word(String started, Promise promise) {}
+    public record NodeReport(String started, Promise promise) {}
 
     /**
      * The known state of a node's data directory.
@@ -54,17 +54,17 @@ public record SitePreparation(
             Preparation usual,
             Preparation.Node node,
             Data data,
-            Function<List<ClusterSpec.Node>, Map<String, Word>> asking) {
+            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> asking) {
         Topology topology = known.topology();
         return switch (usual) {
             case Preparation.Wait wait -> wait;
-            case Preparation.Follow follow -> follow(follow, node.name(), data);
-            case Preparation.AsItIs as when !node.standby() ->
+            case Preparation.BecomeStandby follow -> follow(follow, node.name(), data);
+            case Preparation.StartUnchanged as when !node.standby() ->
                     data.timeline() == 0 ? as : asPrimary(as, node, asking);
-            case Preparation.AsItIs as ->
-                    topology != null && rebuilt(node, data, topology)
+            case Preparation.StartUnchanged as ->
+                    topology != null && shouldRebuildNow(node, data, topology)
                             ? follow(
-                                    new Preparation.Follow(
+                                    new Preparation.BecomeStandby(
                                             topology.primary(), topology.epoch(), false),
                                     node.name(),
                                     data)
@@ -76,17 +76,19 @@ public record SitePreparation(
      * Returns whether a diverged standby is to be rewound or re-cloned now. A standby that needs a
      * rewind but was not shut down cleanly starts first, and is restarted later.
      */
-    private boolean rebuilt(Preparation.Node node, Data data, Topology topology) {
-        Rejoin.How cure = cure(node.name());
+    private boolean shouldRebuildNow(Preparation.Node node, Data data, Topology topology) {
+        Rejoin.How cure = requiredRebuild(node.name());
         return cure != null
-                && spec.isFar(topology.primary())
+                && spec.isRemote(topology.primary())
                 && (known.journal() == null || known.journal().phase().terminal())
-                && (cloneOnly(node.name(), data) ? node.mayReclone() : data.stopped());
+                && (requiresReclone(node.name(), data) ? node.mayReclone() : data.stopped());
     }
 
-    private Preparation follow(Preparation.Follow follow, String node, Data data) {
-        return new Preparation.Follow(
-                follow.primary(), follow.epoch(), follow.cloneOnly() || cloneOnly(node, data));
+    private Preparation follow(Preparation.BecomeStandby follow, String node, Data data) {
+        return new Preparation.BecomeStandby(
+                follow.primary(),
+                follow.epoch(),
+                follow.cloneOnly() || requiresReclone(node, data));
     }
 
     /**
@@ -94,16 +96,18 @@ public record SitePreparation(
      * timelines independently, so both can use the same number, and {@code pg_rewind} mistakes two
      * such timelines for one [V11].
      */
-    private boolean cloneOnly(String node, Data data) {
+    private boolean requiresReclone(String node, Data data) {
         Topology topology = known.topology();
-        return cure(node) == Rejoin.How.RECLONED
+        return requiredRebuild(node) == Rejoin.How.RECLONED
                 || (topology != null
-                        && spec.isFar(topology.primary())
+                        && spec.isRemote(topology.primary())
                         && data.timeline() >= topology.timeline())
-                || left(node).filter(left -> data.timeline() > left.fork().timeline()).isPresent();
+                || forkPoint(node)
+                        .filter(left -> data.timeline() > left.fork().timeline())
+                        .isPresent();
     }
 
-    private Rejoin.@Nullable How cure(String node) {
+    private Rejoin.@Nullable How requiredRebuild(String node) {
         return record == null ? null : record.astray().get(node);
     }
 
@@ -111,8 +115,8 @@ public record SitePreparation(
      * Returns the point at which the other site forked from the timeline that this node may still
      * be on.
      */
-    public Optional<SiteRecord.Left> left(String node) {
-        return record == null ? Optional.empty() : record.leftBehind(node);
+    public Optional<SiteRecord.BranchPoint> forkPoint(String node) {
+        return record == null ? Optional.empty() : record.branchPoint(node);
     }
 
     /**
@@ -120,16 +124,16 @@ public record SitePreparation(
      * this site has kept running the whole time.
      */
     private Preparation asPrimary(
-            Preparation.AsItIs usual,
+            Preparation.StartUnchanged usual,
             Preparation.Node node,
-            Function<List<ClusterSpec.Node>, Map<String, Word>> asking) {
+            Function<List<ClusterSpec.Node>, Map<String, NodeReport>> asking) {
         Sites sites = Objects.requireNonNull(spec.sites());
         Epoch ours =
                 Stream.of(
                                 Stream.of(node.promise().epoch()),
                                 Stream.ofNullable(known.topology()).map(Topology::epoch),
                                 Stream.ofNullable(known.journal())
-                                        .filter(journal -> !journal.awaits())
+                                        .filter(journal -> !journal.awaitingBaton())
                                         .map(Journal::epoch))
                         .flatMap(Function.identity())
                         .filter(sites::owns)
@@ -156,7 +160,7 @@ public record SitePreparation(
                                                 word.getKey(), word.getValue().started()))) {
             return usual;
         }
-        Collection<Word> far = asking.apply(spec.farNodes()).values();
+        Collection<NodeReport> far = asking.apply(spec.remoteNodes()).values();
         if (far.stream().anyMatch(word -> later.test(word.promise().epoch()))) {
             return replaced;
         }

@@ -1,22 +1,22 @@
 package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FailoverRequest;
+import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Outlook;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -51,14 +51,14 @@ public record ClusterStatus(
         @Nullable Member decider,
         @Nullable Topology topology,
         boolean degraded,
-        @Nullable Outlook outlook,
-        @Nullable StandingVerdict verdict,
+        @Nullable FailureForecast outlook,
+        @Nullable CurrentVerdict verdict,
         @Nullable Suspicion suspicion,
         @Nullable Hold hold,
         @Nullable Journal journal,
         @Nullable Refusal refusal,
         @Nullable SwitchoverRequest switchover,
-        @Nullable FailoverRequest failover,
+        @Nullable ForcedFailoverRequest failover,
         @Nullable RestartRequest restart,
         @Nullable Restoration restoration,
         @Nullable UpgradeLine majorUpgrade,
@@ -68,14 +68,14 @@ public record ClusterStatus(
         List<NodeLine> nodes,
         List<PoolLine> pools,
         List<VantageLine> vantages,
-        List<StandingAlert> alerts,
+        List<FiringAlert> alerts,
         List<String> notes) {
 
     /**
      * Returns an explanation if etcd is unavailable and only standbys are seen, as happens when
      * Patroni demotes its leader.
      */
-    public Optional<String> demoted() {
+    public Optional<String> demotionExplanation() {
         boolean standbys = nodes.stream().anyMatch(node -> node.role() == NodeRole.STANDBY);
         boolean primary =
                 nodes.stream()
@@ -152,7 +152,11 @@ public record ClusterStatus(
 
         static UpgradeLine of(MajorUpgrade order) {
             return new UpgradeLine(
-                    order.from(), order.to(), order.serves(), order.state(), order.told());
+                    order.from(),
+                    order.to(),
+                    order.activeVersion(),
+                    order.state(),
+                    order.describe());
         }
     }
 

@@ -1,17 +1,17 @@
 package io.pgbaton.operations.status;
 
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.SiteReport;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.VerdictKind;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
-import io.pgbaton.operations.news.Story;
-import io.pgbaton.operations.news.VerdictText;
+import io.pgbaton.operations.eventtext.EventSummary;
+import io.pgbaton.operations.eventtext.VerdictText;
 import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +48,7 @@ public record Headline(Tone tone, String text) {
     public static Headline of(ClusterStatus status) {
         Topology topology = status.topology();
         Journal journal = status.journal();
-        StandingVerdict verdict = status.verdict();
+        CurrentVerdict verdict = status.verdict();
         Suspicion suspicion = status.suspicion();
         if (!status.quorum()) {
             return new Headline(Tone.TROUBLE, withoutStore(status));
@@ -63,8 +63,8 @@ public record Headline(Tone tone, String text) {
         SiteReport site = status.site();
         if (site != null
                 && site.role() != SiteReport.Role.SERVES
-                && (journal == null || journal.gives())) {
-            return elsewhere(status, site);
+                && (journal == null || journal.handingOverSite())) {
+            return forInactiveSite(status, site);
         }
         if (journal != null) {
             return refusal != null
@@ -79,11 +79,11 @@ public record Headline(Tone tone, String text) {
         if (topology == null) {
             return adoption(status);
         }
-        Optional<StandingAlert> waiting =
+        Optional<FiringAlert> waiting =
                 status.alerts().stream().filter(a -> a.alert().equals(NO_WRITES)).findFirst();
         if (waiting.isPresent()) {
             return new Headline(
-                    Tone.TROUBLE, Story.sentence(waiting.get().text(), topology.primary()));
+                    Tone.TROUBLE, EventSummary.sentence(waiting.get().text(), topology.primary()));
         }
         if (verdict != null) {
             return new Headline(
@@ -96,13 +96,13 @@ public record Headline(Tone tone, String text) {
                     suspicion.primary()
                             + " may be down: clients are paused until that is decided.");
         }
-        Optional<StandingAlert> unproven =
+        Optional<FiringAlert> unproven =
                 status.alerts().stream().filter(a -> a.alert().equals(UNPROVEN)).findFirst();
         if (unproven.isPresent()) {
             return new Headline(
-                    Tone.WARNING, Story.sentence(unproven.get().text(), topology.primary()));
+                    Tone.WARNING, EventSummary.sentence(unproven.get().text(), topology.primary()));
         }
-        Optional<String> unwritable = unwritable(topology, status.nodes());
+        Optional<String> unwritable = unwritablePrimaryState(topology, status.nodes());
         if (unwritable.isPresent()) {
             return new Headline(
                     Tone.TROUBLE,
@@ -125,21 +125,22 @@ public record Headline(Tone tone, String text) {
      */
     public static boolean writable(ClusterStatus status) {
         Topology topology = status.topology();
-        StandingVerdict verdict = status.verdict();
+        CurrentVerdict verdict = status.verdict();
         SiteReport site = status.site();
         return topology != null
                 && (site == null || site.writable(topology.primary(), status.at()))
                 && status.journal() == null
                 && status.restoration() == null
-                && unwritable(topology, status.nodes()).isEmpty()
+                && unwritablePrimaryState(topology, status.nodes()).isEmpty()
                 && (verdict == null || verdict.is(VerdictKind.UNREACHABLE_FROM))
                 && status.alerts().stream().noneMatch(a -> a.alert().equals(NO_WRITES))
                 && status.nodes().stream()
-                        .noneMatch(n -> n.node().equals(topology.primary()) && isGone(n));
+                        .noneMatch(n -> n.node().equals(topology.primary()) && isDownOrUnknown(n));
     }
 
     /** Returns the state of the topology's primary if it responds but cannot accept writes. */
-    static Optional<String> unwritable(Topology topology, List<ClusterStatus.NodeLine> nodes) {
+    static Optional<String> unwritablePrimaryState(
+            Topology topology, List<ClusterStatus.NodeLine> nodes) {
         for (ClusterStatus.NodeLine node : nodes) {
             if (node.node().equals(topology.primary())) {
                 if (node.role() == NodeRole.PRIMARY_IN_RECOVERY) {
@@ -168,13 +169,13 @@ public record Headline(Tone tone, String text) {
     }
 
     /** Returns whether a node is down, unresponsive or in an unknown state. */
-    public static boolean isGone(ClusterStatus.NodeLine node) {
+    public static boolean isDownOrUnknown(ClusterStatus.NodeLine node) {
         return GONE.contains(node.state().kind());
     }
 
     private static Headline standing(ClusterStatus status, Topology topology) {
         List<ClusterStatus.NodeLine> gone =
-                status.nodes().stream().filter(Headline::isGone).toList();
+                status.nodes().stream().filter(Headline::isDownOrUnknown).toList();
         if (gone.stream().anyMatch(node -> node.node().equals(topology.primary()))) {
             return new Headline(
                     Tone.TROUBLE,
@@ -193,28 +194,29 @@ public record Headline(Tone tone, String text) {
         gone.forEach(node -> text.append(" %s is %s.".formatted(node.node(), node.state())));
         SiteReport site = status.site();
         if (site != null) {
-            text.append(' ').append(site.told(status.at()));
+            text.append(' ').append(site.describe(status.at()));
         }
-        boolean critical = status.alerts().stream().anyMatch(a -> a.has(Severity.CRITICAL));
+        boolean critical = status.alerts().stream().anyMatch(a -> a.hasSeverity(Severity.CRITICAL));
         boolean wanting = status.degraded() || !status.alerts().isEmpty() || !gone.isEmpty();
         return new Headline(
                 critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD, text.toString());
     }
 
     /** Returns the headline for a site that is not the active one. */
-    private static Headline elsewhere(ClusterStatus status, SiteReport site) {
+    private static Headline forInactiveSite(ClusterStatus status, SiteReport site) {
         boolean follows =
                 site.role() == SiteReport.Role.FOLLOWS
                         && site.otherAnswers()
-                        && site.holds(status.at());
-        boolean critical = status.alerts().stream().anyMatch(a -> a.has(Severity.CRITICAL));
+                        && site.validAt(status.at());
+        boolean critical = status.alerts().stream().anyMatch(a -> a.hasSeverity(Severity.CRITICAL));
         boolean wanting =
-                !status.alerts().isEmpty() || status.nodes().stream().anyMatch(Headline::isGone);
+                !status.alerts().isEmpty()
+                        || status.nodes().stream().anyMatch(Headline::isDownOrUnknown);
         Tone tone =
                 site.role() == SiteReport.Role.GIVES && !critical
                         ? Tone.BUSY
                         : !follows || critical ? Tone.TROUBLE : wanting ? Tone.WARNING : Tone.GOOD;
-        return new Headline(tone, site.told(status.at()));
+        return new Headline(tone, site.describe(status.at()));
     }
 
     private static Headline adoption(ClusterStatus status) {
@@ -244,7 +246,7 @@ public record Headline(Tone tone, String text) {
                         .formatted(journal.oldPrimary(), candidate.node(), phase);
     }
 
-    private static String judged(StandingVerdict verdict, @Nullable Refusal refusal) {
+    private static String judged(CurrentVerdict verdict, @Nullable Refusal refusal) {
         String primary = verdict.primary();
         String found = VerdictText.of(primary, verdict.verdict());
         return refusal == null
@@ -262,7 +264,11 @@ public record Headline(Tone tone, String text) {
                                         "The health-monitors see "
                                                 + node.node()
                                                 + " accepting writes. ")
-                        .orElseGet(() -> status.demoted().map(text -> text + " ").orElse(""));
+                        .orElseGet(
+                                () ->
+                                        status.demotionExplanation()
+                                                .map(text -> text + " ")
+                                                .orElse(""));
         return seen
                 + "etcd has no quorum: pgbaton cannot promote or demote any node, so no failover is"
                 + " possible. Start the etcd members.";

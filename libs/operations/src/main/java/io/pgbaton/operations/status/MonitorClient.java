@@ -55,7 +55,9 @@ public final class MonitorClient implements AutoCloseable {
         }
     }
 
-    /** Creates a client whose connect timeout equals the response timeout of {@link #ask(List)}. */
+    /**
+     * Creates a client whose connect timeout equals the response timeout of {@link #fetch(List)}.
+     */
     public MonitorClient(HttpAccess access) {
         this(access, PATIENCE);
     }
@@ -74,7 +76,7 @@ public final class MonitorClient implements AutoCloseable {
      * Asynchronously requests a monitor's current observations. An invalid address fails the future
      * like any other error.
      */
-    public CompletableFuture<Answer> ask(String address, Duration timeout) {
+    public CompletableFuture<Answer> fetch(String address, Duration timeout) {
         return get(address, "/observations", timeout);
     }
 
@@ -82,7 +84,7 @@ public final class MonitorClient implements AutoCloseable {
      * Asynchronously requests a monitor's observations, to be sent as soon as its count of changes
      * exceeds {@code news}.
      */
-    public CompletableFuture<Answer> askAfter(String address, long news, Duration timeout) {
+    public CompletableFuture<Answer> fetchAfter(String address, long news, Duration timeout) {
         return get(address, "/observations?after=" + news, timeout);
     }
 
@@ -91,7 +93,7 @@ public final class MonitorClient implements AutoCloseable {
      *
      * @return each monitor's report, by address, in the order given
      */
-    public Map<String, MonitorReport> ask(List<String> addresses) {
+    public Map<String, MonitorReport> fetch(List<String> addresses) {
         Map<String, CompletableFuture<MonitorReport>> asked = new LinkedHashMap<>();
         addresses.forEach(address -> asked.put(address, report(address)));
         Map<String, MonitorReport> answered = new LinkedHashMap<>();
@@ -100,7 +102,7 @@ public final class MonitorClient implements AutoCloseable {
     }
 
     private CompletableFuture<MonitorReport> report(String address) {
-        return ask(address, PATIENCE)
+        return fetch(address, PATIENCE)
                 .thenApply(answer -> new MonitorReport(answer.nodes(), answer.pools(), null))
                 .exceptionally(e -> MonitorReport.unanswered(why(e)));
     }

@@ -44,10 +44,10 @@ public final class NodeLines {
             @Nullable Journal journal,
             Instant now) {
         String primary = topology == null ? null : topology.primary();
-        boolean moving = topology != null && journal != null && journal.moves(topology);
+        boolean moving = topology != null && journal != null && journal.blocksClients(topology);
         Reads reads = spec == null ? Reads.DEFAULT : spec.reads();
         List<ClusterStatus.NodeLine> lines = new NodeLines(seen, spec, primary, now).lines(spec);
-        ReadDoor door = new ReadDoor(lines, reads, moving);
+        ReadEndpointPolicy door = new ReadEndpointPolicy(lines, reads, moving);
         return lines.stream().map(line -> line.withoutReads(door.objection(line))).toList();
     }
 
@@ -84,7 +84,7 @@ public final class NodeLines {
                 this.primary == null
                         ? null
                         : Optional.ofNullable(observations.get(this.primary))
-                                .flatMap(NodeObservations::said)
+                                .flatMap(NodeObservations::lastReportedState)
                                 .orElse(null);
     }
 
@@ -104,7 +104,7 @@ public final class NodeLines {
             NodeObservations observed,
             @Nullable ClusterSpec spec) {
         boolean isPrimary = node.equals(primary);
-        NodeState said = observed.answers() ? observed.said().orElse(null) : null;
+        NodeState said = observed.responds() ? observed.lastReportedState().orElse(null) : null;
         return new ClusterStatus.NodeLine(
                 node,
                 declared == null ? "-" : declared.endpoint(),
@@ -201,11 +201,11 @@ public final class NodeLines {
     private @Nullable String writable() {
         List<String> writable =
                 observations.entrySet().stream()
-                        .filter(e -> e.getValue().answers())
+                        .filter(e -> e.getValue().responds())
                         .filter(
                                 e ->
                                         e.getValue()
-                                                .said()
+                                                .lastReportedState()
                                                 .filter(s -> !s.inRecovery() && !s.readOnly())
                                                 .isPresent())
                         .map(Map.Entry::getKey)

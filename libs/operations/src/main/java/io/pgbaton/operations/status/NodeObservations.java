@@ -58,7 +58,7 @@ final class NodeObservations {
     }
 
     /** Returns the latest state that the node itself reported. */
-    Optional<NodeState> said() {
+    Optional<NodeState> lastReportedState() {
         return fresh.stream()
                 .filter(o -> o.outcome() == ProbeOutcome.ANSWERED && o.state() != null)
                 .max(Comparator.comparing(NodeObserved::at))
@@ -66,7 +66,7 @@ final class NodeObservations {
     }
 
     /** Returns whether the node responds, according to most of the reporting vantages. */
-    boolean answers() {
+    boolean responds() {
         return prevailing() == ProbeOutcome.ANSWERED;
     }
 
@@ -88,7 +88,8 @@ final class NodeObservations {
             case RESTARTING -> new NodeCondition(Kind.RESTARTING, seenBy);
             case REJECTED -> new NodeCondition(Kind.REJECTS_MONITOR, seenBy);
             case ANSWERED ->
-                    said().map(s -> doing(s, knownPrimary, seenBy))
+                    lastReportedState()
+                            .map(s -> doing(s, knownPrimary, seenBy))
                             .orElseGet(() -> new NodeCondition(Kind.UP, seenBy));
         };
     }
@@ -101,7 +102,7 @@ final class NodeObservations {
      * Returns whether no vantage's heartbeat has committed on the node, and at least one is
      * hanging.
      */
-    private boolean waits() {
+    private boolean heartbeatHangs() {
         List<HeartbeatOutcome> ended =
                 fresh.stream()
                         .map(NodeObserved::heartbeat)
@@ -126,7 +127,7 @@ final class NodeObservations {
         if (state.readOnly()) {
             return Kind.READ_ONLY;
         }
-        if (knownPrimary && waits()) {
+        if (knownPrimary && heartbeatHangs()) {
             return Kind.WRITES_WAIT;
         }
         return knownPrimary ? Kind.WRITABLE : Kind.STRAY_WRITABLE;

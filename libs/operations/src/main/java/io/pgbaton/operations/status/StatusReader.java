@@ -2,12 +2,12 @@ package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Order;
+import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.InvalidSpec;
@@ -21,7 +21,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
-import io.pgbaton.operations.alerts.StoreTrouble;
+import io.pgbaton.operations.alerts.EtcdAlerts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,7 +74,7 @@ public final class StatusReader {
         Hold hold =
                 store.get(Key.hold(cluster))
                         .map(Versioned::value)
-                        .filter(stored -> stored.inForce(now))
+                        .filter(stored -> stored.isActiveAt(now))
                         .orElse(null);
         Journal journal = value(store, Key.recovery(cluster));
         MajorUpgrade upgrade = underWay(value(store, Key.majorUpgrade(cluster)));
@@ -87,7 +87,7 @@ public final class StatusReader {
                 value(store, Key.decider(cluster)),
                 topology,
                 degraded(topology, spec),
-                CurrentOutlook.read(store, cluster, topology, hold, lines),
+                CurrentFailureForecast.read(store, cluster, topology, hold, lines),
                 value(store, Key.verdict(cluster)),
                 value(store, Key.suspicion(cluster)),
                 hold,
@@ -114,7 +114,7 @@ public final class StatusReader {
      * @param addresses the monitors' addresses
      * @param wanted the only cluster to return; null for all
      */
-    public List<ClusterStatus> readWithoutStore(List<String> addresses, @Nullable String wanted) {
+    public List<ClusterStatus> readWithoutEtcd(List<String> addresses, @Nullable String wanted) {
         ask(addresses);
         TreeSet<String> clusters = new TreeSet<>();
         nodes.forEach(o -> clusters.add(o.cluster()));
@@ -230,13 +230,13 @@ public final class StatusReader {
     /**
      * Returns the firing alerts: first any about etcd itself, then the stored ones, oldest first.
      */
-    private List<StandingAlert> alerts(Store store, String cluster) {
-        Optional<StandingAlert> own = StoreTrouble.of(store.members(), now);
+    private List<FiringAlert> alerts(Store store, String cluster) {
+        Optional<FiringAlert> own = EtcdAlerts.of(store.members(), now);
         return Stream.concat(
                         own.stream(),
                         store.list(Key.alertsPrefix(cluster)).entries().stream()
-                                .map(entry -> store.read(entry, StandingAlert.class).value())
-                                .sorted(Comparator.comparing(StandingAlert::since)))
+                                .map(entry -> store.read(entry, FiringAlert.class).value())
+                                .sorted(Comparator.comparing(FiringAlert::since)))
                 .toList();
     }
 
@@ -280,8 +280,8 @@ public final class StatusReader {
                 .toList();
     }
 
-    private static <T extends Order> @Nullable T underWay(@Nullable T order) {
-        return order == null || order.over() ? null : order;
+    private static <T extends OperatorRequest> @Nullable T underWay(@Nullable T order) {
+        return order == null || order.hasEnded() ? null : order;
     }
 
     private static <T> @Nullable T value(Store store, Key<T> key) {

@@ -55,7 +55,7 @@ public record Difference(Kind kind, String name) {
      * @param agreed the names of the accepted differences
      * @param step the command that switches sides: {@code switchover} or {@code switchback}
      */
-    public static Optional<String> told(
+    public static Optional<String> describeUnaccepted(
             Collection<Difference> found, Collection<String> agreed, String step) {
         List<Difference> left =
                 found.stream().filter(difference -> !agreed.contains(difference.name())).toList();

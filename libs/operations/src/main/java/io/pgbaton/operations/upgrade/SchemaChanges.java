@@ -58,14 +58,14 @@ record SchemaChanges(
     static List<Difference> between(
             Collection<String> databases, Question serving, Question follower)
             throws NodeException {
-        Optional<String> here = known(serving);
-        Optional<String> there = known(follower);
+        Optional<String> here = catalogColumns(serving);
+        Optional<String> there = catalogColumns(follower);
         boolean all = here.isPresent() && there.isPresent();
         SchemaChanges follows =
                 of(databases, follower, all ? here.map(SchemaChanges::changes) : Optional.empty());
         List<Difference> found =
                 of(databases, serving, all ? there.map(SchemaChanges::changes) : Optional.empty())
-                        .against(follows);
+                        .blockingDifferences(follows);
         for (String database : databases) {
             names(follower, database, "unsubscribed")
                     .forEach(
@@ -74,24 +74,24 @@ record SchemaChanges(
                                             new Difference(
                                                     Difference.Kind.LEFT_OUT, "rows of " + name)));
         }
-        found.addAll(NewObstacles.between(databases, serving, follower));
+        found.addAll(RepeatedPrechecks.between(databases, serving, follower));
         if (all) {
             if (databases.contains(ControlSession.DATABASE)) {
-                found.addAll(passwords(serving, follower));
+                found.addAll(passwordDifferences(serving, follower));
                 found.addAll(Templates.between(serving, follower));
             }
-            Map<String, List<RowProof.Doubt>> doubts = new TreeMap<>();
+            Map<String, List<RowComparison.Doubt>> doubts = new TreeMap<>();
             for (String database : databases) {
-                doubts.put(database, RowProof.doubts(serving, follower, database));
+                doubts.put(database, RowComparison.unverifiedTables(serving, follower, database));
             }
-            found.addAll(RowProof.differences(doubts));
+            found.addAll(RowComparison.differences(doubts));
         }
         Set<String> named = new TreeSet<>();
         return found.stream().filter(difference -> named.add(difference.name())).toList();
     }
 
     /** Returns the roles that exist on both sides with different password secrets. */
-    private static List<Difference> passwords(Question serving, Question follower)
+    private static List<Difference> passwordDifferences(Question serving, Question follower)
             throws NodeException {
         String query = "select name, sum from pgbaton_upgrade.passwords()";
         Map<String, String> here = byName(serving.ask(ControlSession.DATABASE, query));
@@ -115,15 +115,15 @@ record SchemaChanges(
      * Returns whether both sides have recorded the baseline of their catalogs, from when they were
      * identical.
      */
-    static boolean remembered(Question one, Question other) throws NodeException {
-        return known(one).isPresent() && known(other).isPresent();
+    static boolean hasBaseline(Question one, Question other) throws NodeException {
+        return catalogColumns(one).isPresent() && catalogColumns(other).isPresent();
     }
 
     /**
      * Returns the catalog columns that this side's version has, or empty if an earlier release of
      * pgbaton recorded the baseline.
      */
-    private static Optional<String> known(Question side) throws NodeException {
+    private static Optional<String> catalogColumns(Question side) throws NodeException {
         String there = "select to_regprocedure('pgbaton_upgrade.known()') is not null";
         if (!side.ask(ControlSession.DATABASE, there).isTrue()) {
             throw new NodeException(
@@ -147,7 +147,7 @@ record SchemaChanges(
         List<String> written = new ArrayList<>();
         for (String database : databases) {
             byName(side.ask(database, changes.orElse(EARLIER)))
-                    .forEach((name, sum) -> sums.put(in(database, name), sum));
+                    .forEach((name, sum) -> sums.put(qualifyWithDatabase(database, name), sum));
             leftOut.addAll(names(side, database, "left_out"));
             written.addAll(names(side, database, "strangers"));
         }
@@ -169,7 +169,7 @@ record SchemaChanges(
                                 database,
                                 "select name from pgbaton_upgrade.%s()".formatted(function)))
                 .stream()
-                .map(name -> in(database, name))
+                .map(name -> qualifyWithDatabase(database, name))
                 .toList();
     }
 
@@ -182,7 +182,7 @@ record SchemaChanges(
      * Appends the database to an object's name, except for database postgres, which also reports
      * cluster-wide objects such as roles.
      */
-    static String in(String database, @Nullable String name) {
+    static String qualifyWithDatabase(String database, @Nullable String name) {
         return database.equals(ControlSession.DATABASE) ? "" + name : name + " in " + database;
     }
 
@@ -198,7 +198,7 @@ record SchemaChanges(
      * Returns the differences that prevent the inactive side from replacing this one, or an empty
      * list if there are none.
      */
-    List<Difference> against(SchemaChanges follower) {
+    List<Difference> blockingDifferences(SchemaChanges follower) {
         List<Difference> found = new ArrayList<>();
         unequal(sums, follower.sums)
                 .forEach(name -> found.add(new Difference(Difference.Kind.CHANGED, name)));

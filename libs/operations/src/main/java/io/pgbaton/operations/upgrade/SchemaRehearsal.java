@@ -1,6 +1,6 @@
 package io.pgbaton.operations.upgrade;
 
-import io.pgbaton.backup.BackupTrouble;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.CopyServer;
 import io.pgbaton.backup.Program;
 import io.pgbaton.backup.Program.Limit;
@@ -95,7 +95,7 @@ public final class SchemaRehearsal {
     public List<String> run(String system) {
         progress.accept("reading the schema of the server on this host");
         if (!ask("select system_identifier from pg_control_system()").equals(system)) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "the server that psql connects to on this host does not belong to the cluster; specify the right socket directory and port: PGHOST=... PGPORT=...");
         }
         String superuser = ask(SUPERUSER);
@@ -119,14 +119,14 @@ public final class SchemaRehearsal {
                                 "--no-sync"));
         words.addAll(ask(LOCALE).lines().toList());
         require(words);
-        new LonelyServer(old).configure(MEGABYTES, needs);
+        new IsolatedServerConfig(old).configure(MEGABYTES, needs);
         progress.accept("publishing the schema on a temporary server of the current version");
         try (CopyServer server = CopyServer.start(old, from, false)) {
-            server.awaitOpen(superuser, "select 1");
+            server.awaitReadyAndQuery(superuser, "select 1");
             execute(server, superuser, schema);
             found.remove("role \"%s\" already exists".formatted(superuser));
             publish(server, superuser, SideReplication.FORTH);
-            UpgradedCopy.unmark(server, superuser);
+            UpgradedCopy.removeAttverOptions(server, superuser);
         }
         progress.accept("upgrading the temporary server to PostgreSQL " + to);
         Path made = old.resolveSibling("new");
@@ -136,29 +136,29 @@ public final class SchemaRehearsal {
             found.add(String.valueOf(e.getMessage()));
             return List.copyOf(found);
         } catch (IOException e) {
-            throw LonelyServer.unwritten(made, e);
+            throw IsolatedServerConfig.unwritten(made, e);
         }
-        new LonelyServer(made).configure(MEGABYTES, needs);
+        new IsolatedServerConfig(made).configure(MEGABYTES, needs);
         progress.accept("publishing the schema on the new version, as needed for a switchback");
         ServerPrograms next = ServerPrograms.ofVersion(Integer.toString(to));
         try (CopyServer server = CopyServer.start(made, next, false)) {
-            server.awaitOpen(superuser, "select 1");
+            server.awaitReadyAndQuery(superuser, "select 1");
             publish(server, superuser, SideReplication.BACK);
         }
         return List.copyOf(found);
     }
 
     private void publish(CopyServer server, String superuser, String publication) {
-        List<String> databases = server.awaitOpen(superuser, DATABASES).lines().toList();
+        List<String> databases = server.awaitReadyAndQuery(superuser, DATABASES).lines().toList();
         String trial = UpgradeGrants.text("rehearse").replace("${publication}", publication);
         String script =
                 databases.stream()
-                        .map(UpgradeGrants::connect)
+                        .map(UpgradeGrants::connectCommand)
                         .map(connect -> connect + trial)
                         .collect(Collectors.joining());
         Path file = old.resolveSibling(publication + ".sql");
         String grants = UpgradeGrants.script(control, databases, List.of());
-        LonelyServer.write(file, grants + "\n\\unset ON_ERROR_STOP\n" + script);
+        IsolatedServerConfig.write(file, grants + "\n\\unset ON_ERROR_STOP\n" + script);
         execute(server, superuser, file);
     }
 
@@ -184,9 +184,9 @@ public final class SchemaRehearsal {
     }
 
     private String require(List<String> words) {
-        Program.Ended ended = Program.run(words, reach, Limit.WORK);
-        if (!ended.good()) {
-            throw new BackupTrouble(ended.output().strip());
+        Program.Result ended = Program.run(words, reach, Limit.WORK);
+        if (!ended.succeeded()) {
+            throw new BackupException(ended.output().strip());
         }
         return ended.output().strip();
     }

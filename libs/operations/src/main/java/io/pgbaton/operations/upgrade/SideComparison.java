@@ -28,7 +28,7 @@ public final class SideComparison {
         for (String database : side.databases()) {
             side.ask(database, "select pgbaton_upgrade.remember()");
         }
-        Templates.remember(side::askAny);
+        Templates.recordBaseline(side::queryAnyDatabase);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class SideComparison {
         Set<String> both = new TreeSet<>(databases);
         both.retainAll(side.databases());
         both.retainAll(follower.databases());
-        return SchemaChanges.between(both, side::askAny, follower::askAny);
+        return SchemaChanges.between(both, side::queryAnyDatabase, follower::queryAnyDatabase);
     }
 
     /**

@@ -157,7 +157,7 @@ public final class SideDatabases implements AutoCloseable {
      * Runs a query in any database. Uses a short-lived connection if the database has no open
      * session, as with a template.
      */
-    Rows askAny(String database, String sql) throws NodeException {
+    Rows queryAnyDatabase(String database, String sql) throws NodeException {
         return sessions.containsKey(database) ? ask(database, sql) : briefly.ask(database, sql);
     }
 

@@ -147,8 +147,11 @@ public final class SideReplication {
      */
     public void requireCapacity() throws NodeException {
         List<String> lacks = new ArrayList<>();
-        for (Obstacle few :
-                List.of(Obstacle.FEW_WORKERS, Obstacle.FEW_SLOTS, Obstacle.FEW_SENDERS)) {
+        for (UpgradePrecheck few :
+                List.of(
+                        UpgradePrecheck.FEW_WORKERS,
+                        UpgradePrecheck.FEW_SLOTS,
+                        UpgradePrecheck.FEW_SENDERS)) {
             lacks.addAll(SchemaChanges.column(side.ask(ControlSession.DATABASE, few.query())));
         }
         if (!lacks.isEmpty()) {
@@ -165,7 +168,9 @@ public final class SideReplication {
             throws NodeException {
         for (String database : side.databases()) {
             String connection =
-                    Conninfo.login(other, publisher) + " dbname=" + Sql.conninfoValue(database);
+                    Conninfo.forReplicationLogin(other, publisher)
+                            + " dbname="
+                            + Sql.conninfoValue(database);
             side.ask(
                     database,
                     "select pgbaton_upgrade.subscribe(%s, %s, %s, %s)"
@@ -203,7 +208,7 @@ public final class SideReplication {
             }
         }
         dropCopySlot();
-        Templates.clear(side::askAny);
+        Templates.dropUpgradeSchema(side::queryAnyDatabase);
     }
 
     private static String call(String function, String name) {

@@ -97,7 +97,7 @@ public record SideSlots(List<Slot> slots, String held) {
             String sql,
             Duration timeout)
             throws NodeException {
-        Login login = Login.look(spec.credentials().control(), database);
+        Login login = Login.readOnly(spec.credentials().control(), database);
         try (Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, timeout)) {
             return session.query(sql, timeout);
         }
@@ -141,7 +141,7 @@ public record SideSlots(List<Slot> slots, String held) {
     }
 
     /** Returns the databases whose slot has no connected consumer. */
-    public List<String> unread() {
+    public List<String> databasesWithoutConsumer() {
         return slots.stream().filter(slot -> !slot.read()).map(Slot::database).toList();
     }
 
@@ -149,10 +149,10 @@ public record SideSlots(List<Slot> slots, String held) {
      * Queries the inactive side's primary for why it does not apply changes. Returns an empty
      * string if no reason is known.
      */
-    public String complaints(
+    public String readApplyErrors(
             NodeDialer dialer, ClusterSpec other, MajorUpgrade order, Duration timeout)
             throws NodeException {
-        return complaints(
+        return readApplyErrors(
                 (database, sql) -> ask(dialer, other, order.first(), database, sql, timeout),
                 order.first());
     }
@@ -162,7 +162,7 @@ public record SideSlots(List<Slot> slots, String held) {
      * unconfirmed, or an empty string if none is known. Errors about changes that were confirmed
      * since are ignored.
      */
-    String complaints(SchemaChanges.Question follower, String name) throws NodeException {
+    String readApplyErrors(SchemaChanges.Question follower, String name) throws NodeException {
         if (!follower.ask(ControlSession.DATABASE, TELLS).isTrue()) {
             return "";
         }

@@ -34,9 +34,9 @@ final class Templates {
     private Templates() {}
 
     /** Records the baseline of the catalogs in each template that pgbaton can access. */
-    static void remember(Question side) throws NodeException {
+    static void recordBaseline(Question side) throws NodeException {
         for (String database : names(side, DATABASES)) {
-            if (granted(side, database)) {
+            if (hasUpgradeSchema(side, database)) {
                 write(side, database, "select " + SCHEMA + ".remember()");
             }
         }
@@ -46,9 +46,9 @@ final class Templates {
      * Drops the upgrade's schema from the templates, and from the databases that were created from
      * them.
      */
-    static void clear(Question side) throws NodeException {
+    static void dropUpgradeSchema(Question side) throws NodeException {
         for (String database : names(side, ALL)) {
-            if (granted(side, database)) {
+            if (hasUpgradeSchema(side, database)) {
                 write(side, database, "drop schema " + SCHEMA + " cascade");
             }
         }
@@ -60,8 +60,8 @@ final class Templates {
         both.retainAll(names(follower, DATABASES));
         List<Difference> found = new ArrayList<>();
         for (String database : both) {
-            Optional<String> here = known(serving, database);
-            Optional<String> there = known(follower, database);
+            Optional<String> here = catalogColumns(serving, database);
+            Optional<String> there = catalogColumns(follower, database);
             if (here.isEmpty() || there.isEmpty()) {
                 found.add(new Difference(Kind.UNSEEN, "contents of database " + database));
                 continue;
@@ -74,7 +74,8 @@ final class Templates {
                                     found.add(
                                             new Difference(
                                                     Kind.CHANGED,
-                                                    SchemaChanges.in(database, name))));
+                                                    SchemaChanges.qualifyWithDatabase(
+                                                            database, name))));
             found.addAll(rows(database, serving, follower));
         }
         return found;
@@ -87,7 +88,7 @@ final class Templates {
         List<Difference> found = new ArrayList<>();
         here.forEach(
                 (table, sum) -> {
-                    String name = RowProof.name(database, table);
+                    String name = RowComparison.name(database, table);
                     // A table that the other side lacks is already reported as a catalog change.
                     String other = there.getOrDefault(table, sum);
                     if (sum.isEmpty() || other.isEmpty()) {
@@ -103,8 +104,9 @@ final class Templates {
      * Returns the catalog columns that this side's version has, or empty if no baseline was
      * recorded.
      */
-    private static Optional<String> known(Question side, String database) throws NodeException {
-        return granted(side, database)
+    private static Optional<String> catalogColumns(Question side, String database)
+            throws NodeException {
+        return hasUpgradeSchema(side, database)
                 ? Optional.ofNullable(
                         side.ask(database, "select " + SCHEMA + ".known()::text").single())
                 : Optional.empty();
@@ -133,7 +135,7 @@ final class Templates {
      * Returns whether the upgrade's schema exists in a database. Returns false if pgbaton cannot
      * connect to it.
      */
-    private static boolean granted(Question side, String database) {
+    private static boolean hasUpgradeSchema(Question side, String database) {
         try {
             return side.ask(database, GRANTED).isTrue();
         } catch (NodeException e) {

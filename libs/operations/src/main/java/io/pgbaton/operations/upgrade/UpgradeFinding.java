@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Obstacle} that the pre-flight checks of a major upgrade found in a cluster.
+ * An {@link UpgradePrecheck} that the pre-flight checks of a major upgrade found in a cluster.
  *
  * @param database the affected database; null for the whole cluster
  * @param refuses whether the finding blocks the upgrade
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param advice the remedy, or the consequence if there is nothing to fix
  */
 public record UpgradeFinding(
-        Obstacle obstacle,
+        UpgradePrecheck obstacle,
         @Nullable String database,
         boolean refuses,
         String what,
@@ -24,8 +24,14 @@ public record UpgradeFinding(
         names = List.copyOf(names);
     }
 
-    static UpgradeFinding of(Obstacle obstacle, @Nullable String database, List<String> names) {
+    static UpgradeFinding of(
+            UpgradePrecheck obstacle, @Nullable String database, List<String> names) {
         return new UpgradeFinding(
-                obstacle, database, obstacle.refuses(), obstacle.what(), names, obstacle.advice());
+                obstacle,
+                database,
+                obstacle.blocksUpgrade(),
+                obstacle.summary(),
+                names,
+                obstacle.advice());
     }
 }

@@ -41,7 +41,7 @@ public final class UpgradeGrants {
 
     private static String inEach(List<String> databases, String statements) {
         return databases.stream()
-                .map(database -> connect(database) + WRITES + statements + "\n")
+                .map(database -> connectCommand(database) + WRITES + statements + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -50,7 +50,7 @@ public final class UpgradeGrants {
     }
 
     /** Returns the psql command that connects to a database. */
-    static String connect(String database) {
+    static String connectCommand(String database) {
         return "\\connect \"" + database.replace("\"", "\"\"") + "\"\n";
     }
 

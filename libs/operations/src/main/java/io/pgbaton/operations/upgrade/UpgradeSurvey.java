@@ -7,7 +7,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.operations.upgrade.Obstacle.Scope;
+import io.pgbaton.operations.upgrade.UpgradePrecheck.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
     }
 
     /** Returns whether no finding in the databases blocks the upgrade. */
-    public boolean free() {
+    public boolean hasNoBlockers() {
         return findings.stream().noneMatch(UpgradeFinding::refuses);
     }
 
@@ -68,8 +68,8 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
                                     .single());
             databases = names(session.query(DATABASES, timeout));
             templates = names(session.query(Templates.DATABASES, timeout));
-            for (Obstacle obstacle : Obstacle.values()) {
-                if (obstacle.asked(Scope.CLUSTER)) {
+            for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
+                if (obstacle.hasQueryFor(Scope.CLUSTER)) {
                     List<String> names = names(session.query(obstacle.query(), timeout));
                     if (!names.isEmpty()) {
                         findings.add(UpgradeFinding.of(obstacle, null, names));
@@ -83,7 +83,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
             } catch (NodeException e) {
                 findings.add(
                         UpgradeFinding.of(
-                                Obstacle.UNSEEN,
+                                UpgradePrecheck.UNSEEN,
                                 database,
                                 List.of(String.valueOf(e.getMessage()))));
             }
@@ -93,12 +93,14 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
                 if (!session.query(Templates.GRANTED, timeout).isTrue()) {
                     findings.add(
                             UpgradeFinding.of(
-                                    Obstacle.NO_FUNCTIONS, template, List.of(Templates.SCHEMA)));
+                                    UpgradePrecheck.NO_FUNCTIONS,
+                                    template,
+                                    List.of(Templates.SCHEMA)));
                 }
             } catch (NodeException e) {
                 findings.add(
                         UpgradeFinding.of(
-                                Obstacle.UNSEEN_TEMPLATE,
+                                UpgradePrecheck.UNSEEN_TEMPLATE,
                                 template,
                                 List.of(String.valueOf(e.getMessage()))));
             }
@@ -108,7 +110,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
     }
 
     /** Returns the psql script that a superuser must run in the primary's current databases. */
-    public static String grants(
+    public static String grantScript(
             NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node primary, Duration timeout)
             throws NodeException {
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
@@ -122,8 +124,8 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
     private static List<UpgradeFinding> inside(Session session, String database, Duration timeout)
             throws NodeException {
         List<UpgradeFinding> findings = new ArrayList<>();
-        for (Obstacle obstacle : Obstacle.values()) {
-            if (obstacle.asked(Scope.DATABASE)) {
+        for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
+            if (obstacle.hasQueryFor(Scope.DATABASE)) {
                 List<String> names = names(session.query(obstacle.query(), timeout));
                 if (!names.isEmpty()) {
                     findings.add(UpgradeFinding.of(obstacle, database, names));
@@ -140,7 +142,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
             String database,
             Duration timeout)
             throws NodeException {
-        Login login = Login.look(spec.credentials().control(), database);
+        Login login = Login.readOnly(spec.credentials().control(), database);
         return dialer.connect(primary.address(), login, timeout);
     }
 

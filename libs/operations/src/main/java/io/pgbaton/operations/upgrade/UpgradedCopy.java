@@ -1,6 +1,6 @@
 package io.pgbaton.operations.upgrade;
 
-import io.pgbaton.backup.BackupTrouble;
+import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.CopyOwner;
 import io.pgbaton.backup.CopyServer;
 import io.pgbaton.backup.Program;
@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
  * and is then upgraded with {@code pg_upgrade --link}.
  *
  * @param copy the base backup, on which no server has run yet
- * @param made the new data directory, on the same file system
+ * @param newDataDirectory the new data directory, on the same file system
  * @param to the new major version
  */
-public record UpgradedCopy(Path copy, Path made, int to) {
+public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
 
     private static final List<String> FILES =
             List.of("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf");
@@ -80,8 +80,8 @@ public record UpgradedCopy(Path copy, Path made, int to) {
         ServerPrograms programs = ServerPrograms.of(copy);
         long megabytes = Math.max(80, 2 * programs.segmentSize(copy) >> 20);
         setAside(copy);
-        new LonelyServer(copy).configure(megabytes, "");
-        LonelyServer.write(
+        new IsolatedServerConfig(copy).configure(megabytes, "");
+        IsolatedServerConfig.write(
                 copy.resolve("postgresql.auto.conf"),
                 """
                 primary_conninfo = '%s'
@@ -90,21 +90,22 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                 recovery_target_inclusive = off
                 recovery_target_action = promote
                 """
-                        .formatted(LonelyServer.quoted(connection), slot, end));
-        LonelyServer.write(copy.resolve("standby.signal"), "");
+                        .formatted(IsolatedServerConfig.quoted(connection), slot, end));
+        IsolatedServerConfig.write(copy.resolve("standby.signal"), "");
         try (CopyServer server = CopyServer.start(copy, programs, false)) {
-            String superuser = server.awaitOpen(known, SUPERUSER);
-            LonelyServer.write(copy.resolve("postgresql.auto.conf"), "");
-            unmark(server, superuser);
+            String superuser = server.awaitReadyAndQuery(known, SUPERUSER);
+            IsolatedServerConfig.write(copy.resolve("postgresql.auto.conf"), "");
+            removeAttverOptions(server, superuser);
             // The functions of an earlier release of pgbaton did not record any settings.
-            return new Replayed(superuser, server.ask(superuser, "postgres", NEEDS).orElse(""));
+            return new Replayed(
+                    superuser, server.tryQuery(superuser, "postgres", NEEDS).orElse(""));
         }
     }
 
     /**
      * Removes the {@code pg_attver} option from all columns, so that the new version accepts them.
      */
-    static void unmark(CopyServer server, String superuser) {
+    static void removeAttverOptions(CopyServer server, String superuser) {
         for (String database : ask(server, superuser, "postgres", DATABASES).lines().toList()) {
             ask(server, superuser, database, UNMARK);
         }
@@ -125,7 +126,7 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                 Program.run(
                         List.of(
                                 next.path("initdb"),
-                                "--pgdata=" + made,
+                                "--pgdata=" + newDataDirectory,
                                 "--username=" + replayed.superuser(),
                                 "--encoding=UTF8",
                                 "--locale=C",
@@ -133,41 +134,41 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                                 checksums ? "--data-checksums" : "--no-data-checksums",
                                 "--auth=trust",
                                 "--no-sync")));
-        for (Path data : List.of(copy, made)) {
-            LonelyServer.write(
+        for (Path data : List.of(copy, newDataDirectory)) {
+            IsolatedServerConfig.write(
                     data.resolve("postgresql.auto.conf"),
                     "max_worker_processes = 0\n" + replayed.needs());
         }
-        Path sockets = CopyOwner.folder(Files.createTempDirectory("pgbaton"));
+        Path sockets = CopyOwner.createPrivateDirectory(Files.createTempDirectory("pgbaton"));
         try {
-            Program.Ended ended =
+            Program.Result ended =
                     Program.run(
                             List.of(
                                     "sh",
                                     "-c",
                                     INTO_FOLDER,
                                     "-",
-                                    made.toString(),
+                                    newDataDirectory.toString(),
                                     next.path("pg_upgrade"),
                                     "--link",
                                     "--old-bindir=" + folder(from),
                                     "--new-bindir=" + folder(next),
                                     "--old-datadir=" + copy,
-                                    "--new-datadir=" + made,
+                                    "--new-datadir=" + newDataDirectory,
                                     "--username=" + replayed.superuser(),
                                     "--socketdir=" + sockets,
                                     "--old-port=50432",
                                     "--new-port=50433"),
                             Map.of(),
                             Limit.WORK);
-            if (!ended.good()) {
-                throw new UpgradeRefused(UpgradeComplaint.of(made, ended));
+            if (!ended.succeeded()) {
+                throw new UpgradeRefused(PgUpgradeFailure.of(newDataDirectory, ended));
             }
         } finally {
             Files.deleteIfExists(sockets);
         }
-        countOn(next);
-        settle();
+        advanceXidEpoch(next);
+        restoreConfigFiles();
     }
 
     /**
@@ -175,12 +176,16 @@ public record UpgradedCopy(Path copy, Path made, int to) {
      * assigns in the meantime. Otherwise a consumer that reads an outbox table by transaction ID
      * would skip new rows.
      */
-    private void countOn(ServerPrograms next) {
+    private void advanceXidEpoch(ServerPrograms next) {
         String control =
-                require(Program.run(List.of(next.path("pg_controldata"), "--pgdata=" + made)));
+                require(
+                        Program.run(
+                                List.of(
+                                        next.path("pg_controldata"),
+                                        "--pgdata=" + newDataDirectory)));
         Matcher epoch = EPOCH.matcher(control);
         if (!epoch.find()) {
-            throw new BackupTrouble(
+            throw new BackupException(
                     "cannot find NextXID in the output of pg_controldata: " + control);
         }
         require(
@@ -188,41 +193,41 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                         List.of(
                                 next.path("pg_resetwal"),
                                 "--epoch=" + (Long.parseLong(epoch.group(1)) + 1),
-                                "--pgdata=" + made)));
+                                "--pgdata=" + newDataDirectory)));
     }
 
     /**
      * Moves the cluster's own configuration files into the new data directory. If the cluster keeps
      * a file elsewhere, the one that initdb created is deleted.
      */
-    private void settle() throws IOException {
+    private void restoreConfigFiles() throws IOException {
         for (String file : FILES) {
             Path cluster = copy.resolve(file + KEPT);
-            Files.deleteIfExists(made.resolve(file));
+            Files.deleteIfExists(newDataDirectory.resolve(file));
             if (Files.exists(cluster) && !file.equals("postgresql.auto.conf")) {
-                Files.move(cluster, made.resolve(file));
+                Files.move(cluster, newDataDirectory.resolve(file));
             }
         }
     }
 
     private static String ask(CopyServer server, String user, String database, String query) {
-        return server.ask(user, database, query)
+        return server.tryQuery(user, database, query)
                 .orElseThrow(
                         () ->
-                                new BackupTrouble(
+                                new BackupException(
                                         "a query on the copy failed in database "
                                                 + Sql.literal(database)
                                                 + ": "
-                                                + server.lastWords()));
+                                                + server.startupError()));
     }
 
     private static String folder(ServerPrograms programs) {
         return programs.path("postgres").replaceFirst("/?postgres$", "");
     }
 
-    private static String require(Program.Ended ended) {
-        if (!ended.good()) {
-            throw new BackupTrouble(ended.output().strip());
+    private static String require(Program.Result ended) {
+        if (!ended.succeeded()) {
+            throw new BackupException(ended.output().strip());
         }
         return ended.output();
     }
@@ -238,7 +243,7 @@ public record UpgradedCopy(Path copy, Path made, int to) {
                 }
             }
         } catch (IOException e) {
-            throw LonelyServer.unwritten(data, e);
+            throw IsolatedServerConfig.unwritten(data, e);
         }
     }
 }

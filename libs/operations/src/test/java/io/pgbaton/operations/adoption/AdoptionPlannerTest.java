@@ -3,9 +3,9 @@ package io.pgbaton.operations.adoption;
 import static io.pgbaton.operations.adoption.SurveyOfThree.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +27,7 @@ class AdoptionPlannerTest {
         assertThat(plan)
                 .isEqualTo(
                         new AdoptionPlan.Feasible(
-                                new DurabilityRule(
+                                new QuorumRule(
                                         Epoch.FIRST,
                                         "pg1",
                                         new TreeSet<>(List.of("pg2", "pg3")),

@@ -22,7 +22,7 @@ class GrantsTest {
         List<String> others =
                 Grants.statements().stream()
                         .filter(s -> s.startsWith("grant") || s.startsWith("alter"))
-                        .filter(s -> Grants.forms(s) != 1)
+                        .filter(s -> Grants.countMatchingForms(s) != 1)
                         .toList();
 
         // Then
@@ -68,7 +68,10 @@ class GrantsTest {
     void shouldNotRequireWhatOnlyTheCurrentScriptGrants() {
         // When
         List<Grants.Grant> grants =
-                Stream.concat(Grants.of(ROLES).stream(), Grants.further(ROLES).stream()).toList();
+                Stream.concat(
+                                Grants.of(ROLES).stream(),
+                                Grants.addedSinceFirstRelease(ROLES).stream())
+                        .toList();
 
         // Then
         assertThat(grants)

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.adoption;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class SurveyOfThree {
         facts.computeIfPresent(node, (n, f) -> how.apply(f));
     }
 
-    static DurabilityRule rule(AdoptionPlan plan) {
+    static QuorumRule rule(AdoptionPlan plan) {
         if (plan instanceof AdoptionPlan.Feasible feasible) {
             return feasible.rule();
         }

@@ -3,9 +3,9 @@ package io.pgbaton.operations.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.StandingAlert;
-import io.pgbaton.cluster.store.Fence;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Versioned;
@@ -35,7 +35,7 @@ class AlertBoardTest {
         await().untilAsserted(() -> assertThat(told).hasSize(1));
         assertThat(stored())
                 .contains(
-                        new StandingAlert(
+                        new FiringAlert(
                                 "orders",
                                 "degraded",
                                 "warning",
@@ -57,9 +57,9 @@ class AlertBoardTest {
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(stored().map(StandingAlert::text))
+                                assertThat(stored().map(FiringAlert::text))
                                         .contains("one is missing, still"));
-        assertThat(stored().map(StandingAlert::since)).contains(NOON);
+        assertThat(stored().map(FiringAlert::since)).contains(NOON);
         assertThat(told).hasSize(1);
     }
 
@@ -73,9 +73,7 @@ class AlertBoardTest {
 
         // Then
         await().untilAsserted(
-                        () ->
-                                assertThat(stored().map(StandingAlert::severity))
-                                        .contains("critical"));
+                        () -> assertThat(stored().map(FiringAlert::severity)).contains("critical"));
         await().untilAsserted(
                         () ->
                                 assertThat(told.getLast())
@@ -146,7 +144,8 @@ class AlertBoardTest {
         // Given
         store.put(Key.decider("orders"), new Member("newer", "127.0.0.1:8082", NOON));
         AlertBoard old =
-                new AlertBoard(store, "orders", new Fence(Key.decider("orders"), 1), told::add);
+                new AlertBoard(
+                        store, "orders", new LeaderGuard(Key.decider("orders"), 1), told::add);
 
         // When
         old.open(alert("warning", "one is missing", NOON));
@@ -162,7 +161,7 @@ class AlertBoardTest {
         return new AlertBoard(store, "orders", null, told::add);
     }
 
-    private Optional<StandingAlert> stored() {
+    private Optional<FiringAlert> stored() {
         return store.get(Key.alert("orders", "degraded", "orders")).map(Versioned::value);
     }
 

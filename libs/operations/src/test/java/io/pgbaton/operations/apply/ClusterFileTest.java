@@ -2,8 +2,8 @@ package io.pgbaton.operations.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
@@ -41,8 +41,8 @@ class ClusterFileTest {
 
     @BeforeEach
     void anAdoptedCluster() {
-        DurabilityRule rule =
-                new DurabilityRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
+        QuorumRule rule =
+                new QuorumRule(Epoch.FIRST, "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
         store.commit(
                 null,
                 List.of(

@@ -2,8 +2,8 @@ package io.pgbaton.operations.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.SiteText;
@@ -35,7 +35,7 @@ class SiteChangesTest {
         // Then
         assertThat(again)
                 .isInstanceOfSatisfying(
-                        Admitted.class, file -> assertThat(file.inForce()).isTrue());
+                        Admitted.class, file -> assertThat(file.stillApplies()).isTrue());
         assertThat(store.get(Key.spec("orders"))).isEmpty();
     }
 
@@ -70,7 +70,7 @@ class SiteChangesTest {
     @Test
     void I15_shouldRefuseChangesThatLetTwoDecidersManageTheSameNodes() {
         // Given
-        adopted(SiteText.at(TWO, "b"), 2, "pg2", "pg3");
+        adopted(SiteText.forSite(TWO, "b"), 2, "pg2", "pg3");
 
         // When, Then
         assertThat(told(check(TWO, "a"))).contains("this etcd belongs to site b");
@@ -90,7 +90,7 @@ class SiteChangesTest {
                         new Topology(
                                 epoch,
                                 "pg1",
-                                new DurabilityRule(epoch, "pg1", new TreeSet<>(List.of(voters)), 1),
+                                new QuorumRule(epoch, "pg1", new TreeSet<>(List.of(voters)), 1),
                                 null,
                                 1,
                                 NOON,
@@ -98,10 +98,10 @@ class SiteChangesTest {
     }
 
     private Checked check(String yaml, String site) {
-        return ClusterFile.read(yaml, "a test").at(site).check(store, null);
+        return ClusterFile.read(yaml, "a test").forSite(site).check(store, null);
     }
 
     private static String told(Checked checked) {
-        return ((Refused) checked).told();
+        return ((Refused) checked).message();
     }
 }

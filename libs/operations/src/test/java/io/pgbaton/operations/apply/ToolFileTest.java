@@ -153,6 +153,6 @@ class ToolFileTest {
     }
 
     private static ClusterFile file(String yaml) {
-        return ClusterFile.read(yaml, "a test").by("playbook");
+        return ClusterFile.read(yaml, "a test").appliedByTool("playbook");
     }
 }

@@ -109,7 +109,8 @@ class AssessmentTest {
 
     @ParameterizedTest
     @CsvSource({"local, YES", "off, YES", "remote_write, NO", ", UNKNOWN"})
-    void shouldBaseTheAssessmentOnWhatCommitsWaitFor(@Nullable String level, CheckReport.Answer loss) {
+    void shouldBaseTheAssessmentOnWhatCommitsWaitFor(
+            @Nullable String level, CheckReport.Answer loss) {
         // Given
         Scene scene = new Scene(3).synchronous("db2", 2);
         scene.db(1).level = level;

@@ -40,7 +40,7 @@ class DraftTest {
     @Test
     void shouldWriteNothingThatWouldBeRefused() {
         // When
-        Draft draft = Draft.of(new Scene(1).lineup(), new LedByNobody(), null);
+        Draft draft = Draft.of(new Scene(1).lineup(), new NoManager(), null);
 
         // Then
         assertThat(draft.text()).isNull();

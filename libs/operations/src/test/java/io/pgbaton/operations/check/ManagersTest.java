@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.operations.check.CheckReport.Answer;
-import io.pgbaton.operations.check.LedByRepmgr.Daemon;
-import io.pgbaton.operations.check.LedByRepmgr.Registration;
+import io.pgbaton.operations.check.RepmgrManager.Daemon;
+import io.pgbaton.operations.check.RepmgrManager.Registration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,10 +37,10 @@ class ManagersTest {
         // Given
         Scene scene = new Scene(2);
         scene.db(2).application = streamsAs;
-        scene.db(1).visitors = Set.of(new Sight.Visitor(session, "postgres"));
+        scene.db(1).visitors = Set.of(new ServerSnapshot.Visitor(session, "postgres"));
 
         // When
-        scene.lead = LedByOther.among(scene.lineup().sights().all()).orElseThrow();
+        scene.lead = OtherManager.among(scene.lineup().sights().all()).orElseThrow();
 
         // Then
         assertThat(scene.report().manager()).isEqualTo(manager);
@@ -99,7 +99,7 @@ class ManagersTest {
         // Given
         Scene scene = new Scene(2);
         scene.lead =
-                new LedByRepmgr(
+                new RepmgrManager(
                         List.of(), Map.of("id1", Daemon.STOPPED, "id2", Daemon.STOPPED), Set.of());
 
         // Then
@@ -114,7 +114,7 @@ class ManagersTest {
                 true,
                 100,
                 location,
-                ConnectionString.at("10.0.0." + number, 5432));
+                ConnectionString.addressOf("10.0.0." + number, 5432));
     }
 
     /**
@@ -124,7 +124,7 @@ class ManagersTest {
             int servers, Set<String> witnessesUp, Registration one, Registration other) {
         Scene scene = new Scene(servers);
         scene.lead =
-                new LedByRepmgr(
+                new RepmgrManager(
                         List.of(
                                 new Registration("db1", "primary", "", true, 100, "east", null),
                                 one,

@@ -48,7 +48,7 @@ final class Scene {
         /** The client address of this server, as seen by its upstream. */
         String source;
 
-        Set<Sight.Visitor> visitors = Set.of();
+        Set<ServerSnapshot.Visitor> visitors = Set.of();
 
         private Part(int number) {
             this.number = number;
@@ -58,14 +58,14 @@ final class Scene {
         }
 
         private NodeAddress address() {
-            return ConnectionString.at("10.0.0." + number, 5432);
+            return ConnectionString.addressOf("10.0.0." + number, 5432);
         }
     }
 
     /** The WAL position of the primary. */
     private static final long END = 1L << 32;
 
-    Lead lead = new LedByNobody();
+    FailoverManager lead = new NoManager();
 
     /** Whether each Patroni member reports a working watchdog, by member name. */
     final Map<String, Boolean> guarded = new HashMap<>();
@@ -96,7 +96,7 @@ final class Scene {
     Scene patroni(String config, String... roles) {
         List<Map<String, Object>> members = new ArrayList<>();
         for (Part part : parts) {
-            part.visitors = Set.of(new Sight.Visitor("Patroni heartbeat", "postgres"));
+            part.visitors = Set.of(new ServerSnapshot.Visitor("Patroni heartbeat", "postgres"));
             guarded.put("db" + part.number, true);
             String role = part.number == 1 ? "leader" : roles[part.number - 2];
             members.add(
@@ -116,7 +116,7 @@ final class Scene {
                 PatroniState.ofApi(
                         Json.mapper().valueToTree(Map.of("members", members)),
                         Json.read(config, JsonNode.class));
-        lead = new LedByPatroni("Shop_1", state, Map.of(), guarded, 30, 1 << 20);
+        lead = new PatroniManager("Shop_1", state, Map.of(), guarded, 30, 1 << 20);
         return this;
     }
 
@@ -131,26 +131,30 @@ final class Scene {
                 .report(List.of(db(1).address()), host -> Optional.empty(), Instant.EPOCH);
     }
 
-    Lineup lineup() {
-        List<Sight> sights = parts.stream().filter(part -> part.answers).map(this::sight).toList();
+    DiscoveredCluster lineup() {
+        List<ServerSnapshot> sights =
+                parts.stream().filter(part -> part.answers).map(this::sight).toList();
         Map<NodeAddress, String> ids =
-                sights.stream().collect(Collectors.toMap(Sight::address, Sight::id));
+                sights.stream()
+                        .collect(Collectors.toMap(ServerSnapshot::address, ServerSnapshot::id));
         Map<NodeAddress, String> unreached =
                 parts.stream()
                         .filter(part -> !part.answers)
                         .collect(Collectors.toMap(Part::address, part -> "refused"));
         Map<String, Long> held =
-                sights.stream().collect(Collectors.toMap(Sight::id, Sight::position));
+                sights.stream()
+                        .collect(Collectors.toMap(ServerSnapshot::id, ServerSnapshot::position));
         Map<Integer, Long> sent =
                 parts.stream()
                         .collect(Collectors.toMap(part -> part.number, part -> END - part.behind));
         Positions positions = new Positions(held, Map.of("id1", sent));
-        return Lineup.of(new Sights(sights, ids, unreached, Set.of(), positions), lead.members());
+        return DiscoveredCluster.of(
+                new ServerSnapshots(sights, ids, unreached, Set.of(), positions), lead.members());
     }
 
-    private Sight sight(Part part) {
+    private ServerSnapshot sight(Part part) {
         NodeFitness fitness = part.fit.build();
-        List<Sight.Sender> senders =
+        List<ServerSnapshot.Sender> senders =
                 parts.stream()
                         .filter(
                                 other ->
@@ -159,7 +163,7 @@ final class Scene {
                                                 && other.from == part.number)
                         .map(
                                 other ->
-                                        new Sight.Sender(
+                                        new ServerSnapshot.Sender(
                                                 other.number,
                                                 other.application,
                                                 other.source,
@@ -170,7 +174,7 @@ final class Scene {
                                                 other.behind,
                                                 END - other.behind))
                         .toList();
-        return new Sight(
+        return new ServerSnapshot(
                 part.address(),
                 "id" + part.number,
                 part.system,
@@ -178,9 +182,10 @@ final class Scene {
                 5432,
                 "",
                 END - part.behind,
-                new Sight.Commits(SynchronousNames.parse(part.names), part.level, part.readOnly),
+                new ServerSnapshot.Commits(
+                        SynchronousNames.parse(part.names), part.level, part.readOnly),
                 fitness.inRecovery()
-                        ? new Sight.Receiver(
+                        ? new ServerSnapshot.Receiver(
                                 part.streams,
                                 part.upstream,
                                 5432,
@@ -189,7 +194,7 @@ final class Scene {
                                 "repl",
                                 "prefer")
                         : null,
-                new Sight.Replay(part.paused, 0),
+                new ServerSnapshot.Replay(part.paused, 0),
                 senders,
                 part.visitors,
                 Set.of(),

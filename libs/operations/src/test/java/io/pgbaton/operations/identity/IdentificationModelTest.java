@@ -70,7 +70,7 @@ class IdentificationModelTest {
 
             // Then
             assertThat(result).as("%s", given).isNotInstanceOf(IdentityResult.Identified.class);
-            assertThat(scene.known().objection(given.node(), server.facts()))
+            assertThat(scene.known().rejectionReason(given.node(), server.facts()))
                     .as("%s", given)
                     .isPresent();
         }
@@ -221,15 +221,15 @@ class IdentificationModelTest {
         KnownServers known = scene.known();
 
         // When, then
-        assertThat(known.objection("pg1", restarted.facts())).isEmpty();
+        assertThat(known.rejectionReason("pg1", restarted.facts())).isEmpty();
         restarted.waitsForStandbys = false;
-        assertThat(known.objection("pg1", restarted.facts()).orElseThrow())
+        assertThat(known.rejectionReason("pg1", restarted.facts()).orElseThrow())
                 .contains("empty synchronous_standby_names");
         restarted.timeline++;
-        assertThat(known.objection("pg1", restarted.facts()).orElseThrow())
+        assertThat(known.rejectionReason("pg1", restarted.facts()).orElseThrow())
                 .contains("on timeline 3");
         restarted.promised = Scene.EPOCH.next();
-        assertThat(known.objection("pg1", restarted.facts())).isEmpty();
+        assertThat(known.rejectionReason("pg1", restarted.facts())).isEmpty();
     }
 
     private static Scene.Simulated start(Scene scene, String node, Stranger stranger) {

@@ -1,11 +1,11 @@
 package io.pgbaton.operations.identity;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.SlotNames;
@@ -149,14 +149,13 @@ final class Scene {
     /** Removes a node's identity, as if it had just been added to the cluster file. */
     void forget(String node) {
         identities =
-                identities.of(
+                identities.restrictedTo(
                         originals.keySet().stream().filter(name -> !name.equals(node)).toList());
         tokens.remove(node);
     }
 
     KnownServers known() {
-        DurabilityRule rule =
-                new DurabilityRule(EPOCH, "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
+        QuorumRule rule = new QuorumRule(EPOCH, "pg1", new TreeSet<>(List.of("pg2", "pg3")), 1);
         return new KnownServers(
                 declared, identities, new Topology(EPOCH, "pg1", rule, null, TIMELINE, NOW, ""));
     }

@@ -3,19 +3,19 @@ package io.pgbaton.operations.measure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.access.ConnectionString;
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.connect.node.ConnectionStringLogin;
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
-import io.pgbaton.connect.node.TypedLogin;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
@@ -54,8 +54,8 @@ class MeasurementTest {
     private final MemoryStore store =
             new MemoryStore().put(Key.topology("orders"), sealed("pg1", 1));
     private final Set<String> rows = ConcurrentHashMap.newKeySet();
-    private volatile WalPlace behindDoor = place("71", 1, "0/500");
-    private volatile @Nullable WalPlace watched = behindDoor;
+    private volatile TimelinePosition behindDoor = place("71", 1, "0/500");
+    private volatile @Nullable TimelinePosition watched = behindDoor;
     private volatile boolean shut;
     private volatile boolean tableThere;
     private Runnable decider = () -> {};
@@ -130,7 +130,7 @@ class MeasurementTest {
                 () ->
                         store.put(
                                 KEY,
-                                asked().answered(
+                                asked().endedWithoutChange(
                                                 SwitchoverRequest.State.REFUSED,
                                                 "it objects",
                                                 held));
@@ -207,8 +207,8 @@ class MeasurementTest {
     private Measurement measurement(Duration patience) {
         return new Measurement(
                 new Measurement.Cluster("orders", store, addresses -> monitors(), this::now),
-                new Door(
-                        new TypedLogin(
+                new ClientEndpoint(
+                        new ConnectionStringLogin(
                                 ConnectionString.parse("host=pool user=app password=x", Map.of()),
                                 null)),
                 (address, login, timeout) -> new Behind(),
@@ -223,7 +223,7 @@ class MeasurementTest {
                 null,
                 new Measurement.Listener() {
                     @Override
-                    public void writing(String table, String primary) {
+                    public void onWritersStarted(String table, String primary) {
                         onWriting.run();
                     }
 
@@ -233,7 +233,7 @@ class MeasurementTest {
     }
 
     private Map<String, MonitorReport> monitors() {
-        WalPlace place = watched;
+        TimelinePosition place = watched;
         if (place == null) {
             return Map.of("a:8081", MonitorReport.unanswered("refuses connections"));
         }
@@ -272,13 +272,13 @@ class MeasurementTest {
         return Map.of("a:8081", new MonitorReport(List.of(seen), List.of(), null));
     }
 
-    private static WalPlace place(String system, int timeline, String lsn) {
-        return new WalPlace(system, timeline, Lsn.parse(lsn));
+    private static TimelinePosition place(String system, int timeline, String lsn) {
+        return new TimelinePosition(system, timeline, Lsn.parse(lsn));
     }
 
     private static Topology sealed(String primary, int timeline) {
         Epoch epoch = new Epoch(timeline);
-        DurabilityRule rule = new DurabilityRule(epoch, primary, new TreeSet<>(Set.of("pg3")), 1);
+        QuorumRule rule = new QuorumRule(epoch, primary, new TreeSet<>(Set.of("pg3")), 1);
         return new Topology(epoch, primary, rule, null, timeline, NOON, "a test");
     }
 
@@ -301,7 +301,7 @@ class MeasurementTest {
             if (row.find()) {
                 rows.add(row.group(1) + ":" + row.group(2));
             }
-            WalPlace at = behindDoor;
+            TimelinePosition at = behindDoor;
             List<@Nullable String> values =
                     new ArrayList<>(
                             List.of(

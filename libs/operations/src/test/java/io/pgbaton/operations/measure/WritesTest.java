@@ -35,14 +35,14 @@ class WritesTest {
     @Test
     void shouldReportTheWriteGapAlongsideTheUsualGap() {
         // When
-        ClientFigures seen = new Writes(List.of(WAITS)).figures(AT, 2, ALL);
+        ClientFigures seen = new Writes(List.of(WAITS)).statistics(AT, 2, ALL);
 
         // Then
         assertThat(seen)
                 .isEqualTo(
                         new ClientFigures(1, 6, 2, 300L, null, 10, 40, 0, 0, 0, 0, 0, List.of()));
-        assertThat(new Limits(300L, 0).notKept(seen)).isEmpty();
-        assertThat(new Limits(299L, 0).notKept(seen))
+        assertThat(new Limits(300L, 0).violations(seen)).isEmpty();
+        assertThat(new Limits(299L, 0).violations(seen))
                 .containsExactly("the longest gap between commits was 300 ms, the limit is 299 ms");
     }
 
@@ -52,7 +52,7 @@ class WritesTest {
         List<Attempt> late = List.of(ok(1, 70, 1), ok(2, 80, 1), ok(3, 900, 2));
 
         // When
-        ClientFigures seen = new Writes(List.of(WAITS, late)).figures(AT, 2, ALL);
+        ClientFigures seen = new Writes(List.of(WAITS, late)).statistics(AT, 2, ALL);
 
         // Then
         assertThat(seen.gapMillis()).isEqualTo(820);
@@ -63,21 +63,21 @@ class WritesTest {
         // When
         ClientFigures seen =
                 new Writes(List.of(WAITS))
-                        .figures(AT, 2, Set.of("1:1", "1:2", "1:3", "2:4", "1:5", "1:6"));
+                        .statistics(AT, 2, Set.of("1:1", "1:2", "1:3", "2:4", "1:5", "1:6"));
 
         // Then
-        assertThat(USUAL.notKept(seen)).containsExactly("1 acknowledged write was lost");
+        assertThat(USUAL.violations(seen)).containsExactly("1 acknowledged write was lost");
     }
 
     @Test
     void shouldNotReportZeroDataLossIfNothingWasReadBack() {
         // When
-        ClientFigures seen = new Writes(List.of(WAITS)).figures(AT, null, null);
+        ClientFigures seen = new Writes(List.of(WAITS)).statistics(AT, null, null);
 
         // Then
         assertThat(seen.lost()).isNull();
         assertThat(seen.onNewPrimary()).isNull();
-        assertThat(USUAL.notKept(seen))
+        assertThat(USUAL.violations(seen))
                 .containsExactly("could not verify whether any writes were lost");
     }
 
@@ -96,7 +96,7 @@ class WritesTest {
 
         // When
         ClientFigures seen =
-                new Writes(List.of(tries)).figures(AT, 2, Set.of("1:1", "1:2", "1:3", "1:7"));
+                new Writes(List.of(tries)).statistics(AT, 2, Set.of("1:1", "1:2", "1:3", "1:7"));
 
         // Then
         assertThat(seen.gapMillis()).isEqualTo(480);
@@ -108,8 +108,8 @@ class WritesTest {
                         new ClientFigures.Told("terminated", false, 2),
                         new ClientFigures.Told("read-only", false, 1),
                         new ClientFigures.Told("refused", true, 1));
-        assertThat(new Limits(null, 3).notKept(seen)).isEmpty();
-        assertThat(new Limits(null, 2).notKept(seen))
+        assertThat(new Limits(null, 3).violations(seen)).isEmpty();
+        assertThat(new Limits(null, 2).violations(seen))
                 .containsExactly("3 statements failed, the limit is 2");
     }
 
@@ -120,11 +120,11 @@ class WritesTest {
                 List.of(ok(1, 10, 1), ok(2, 20, 1), bad(3, 900, Outcome.NO_LOGIN, "refused"));
 
         // When
-        ClientFigures seen = new Writes(List.of(tries)).figures(AT, 2, ALL);
+        ClientFigures seen = new Writes(List.of(tries)).statistics(AT, 2, ALL);
 
         // Then
         assertThat(seen.gapMillis()).isNull();
-        assertThat(new Limits(null, 100).notKept(seen))
+        assertThat(new Limits(null, 100).violations(seen))
                 .containsExactly(
                         "not all writers could commit again: the gap between commits is at least 980 ms");
     }
@@ -146,8 +146,8 @@ class WritesTest {
         assertThat(writes.steady(ms(400), 2, Duration.ofMillis(101))).isFalse();
         assertThat(writes.steady(ms(550), 2, Duration.ZERO)).isFalse();
         assertThat(writes.steady(ms(400), 3, Duration.ZERO)).isFalse();
-        assertThat(writes.elsewhere(2)).isZero();
-        assertThat(writes.elsewhere(3)).isOne();
+        assertThat(writes.countOnOtherTimeline(2)).isZero();
+        assertThat(writes.countOnOtherTimeline(3)).isOne();
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ public final class Fit {
     private NodeFitness.Grants grants = new NodeFitness.Grants(true, List.of(), List.of());
     private List<String> weak = List.of();
     private NodeFitness.Logins logins = new NodeFitness.Logins(List.of(), List.of());
-    private KeptWal wal = KeptWal.UNKNOWN;
+    private WalRetention wal = WalRetention.UNKNOWN;
     private Headroom headroom = Headroom.PLENTY;
     private @Nullable HbaRules hba = lets("0.0.0.0", "replication", "postgres");
     private @Nullable Instant certifiedUntil;
@@ -89,7 +89,7 @@ public final class Fit {
         return this;
     }
 
-    Fit keeping(KeptWal kept) {
+    Fit keeping(WalRetention kept) {
         wal = kept;
         return this;
     }

@@ -76,7 +76,8 @@ class HbaRulesTest {
         // When
         Access let =
                 new HbaRules(List.of(rule), false)
-                        .let("postgres", "repl", InetAddress.ofLiteral("10.0.0.2"), "prefer");
+                        .databaseAccess(
+                                "postgres", "repl", InetAddress.ofLiteral("10.0.0.2"), "prefer");
 
         // Then
         assertThat(let).isEqualTo(lets);
@@ -140,6 +141,6 @@ class HbaRulesTest {
     }
 
     private static Access follow(HbaRules rules, String mode) {
-        return rules.letFollow("repl", InetAddress.ofLiteral("10.0.0.2"), mode);
+        return rules.replicationAccess("repl", InetAddress.ofLiteral("10.0.0.2"), mode);
     }
 }

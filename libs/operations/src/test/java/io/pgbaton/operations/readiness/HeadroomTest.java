@@ -26,9 +26,9 @@ class HeadroomTest {
 
         // Then
         assertThat(found.isCritical()).isTrue();
-        assertThat(found.told()).singleElement().asString().contains("pg1", "max_connections");
-        assertThat(found.stuck()).isEmpty();
-        assertThat(found.against("pg1")).isEmpty();
+        assertThat(found.messages()).singleElement().asString().contains("pg1", "max_connections");
+        assertThat(found.unmodifiableNodes()).isEmpty();
+        assertThat(found.promotionBlockers("pg1")).isEmpty();
     }
 
     @Test
@@ -38,7 +38,7 @@ class HeadroomTest {
 
         // Then
         assertThat(found.isCritical()).isFalse();
-        assertThat(found.told()).singleElement().asString().contains("max_wal_senders");
+        assertThat(found.messages()).singleElement().asString().contains("max_wal_senders");
     }
 
     @Test
@@ -48,7 +48,7 @@ class HeadroomTest {
         Readiness late = found(new Headroom(10, 3, 39_000_000, "orders"));
 
         // Then
-        assertThat(early.told()).singleElement().asString().contains("orders", "499 million");
+        assertThat(early.messages()).singleElement().asString().contains("orders", "499 million");
         assertThat(early.isCritical()).isFalse();
         assertThat(late.isCritical()).isTrue();
     }

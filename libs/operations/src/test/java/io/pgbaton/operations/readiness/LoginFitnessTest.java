@@ -21,7 +21,7 @@ class LoginFitnessTest {
     @Test
     void shouldReportRolesThatCanNoLongerLogIn() {
         // When
-        List<Defect> found =
+        List<ReadinessFinding> found =
                 found(
                         new NodeFitness.Login("r", false, -1, null),
                         new NodeFitness.Login(null, false, -1, null));
@@ -29,9 +29,9 @@ class LoginFitnessTest {
         // Then
         assertThat(found)
                 .containsExactly(
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 "pg1", "role r does not allow new connections: alter role r login"),
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 "pg1",
                                 "database postgres does not allow new connections: alter database postgres with allow_connections true"));
     }
@@ -41,7 +41,7 @@ class LoginFitnessTest {
         assertThat(found(new NodeFitness.Login("r", true, 4, null))).isEmpty();
         assertThat(found(new NodeFitness.Login("r", true, 3, null)))
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .isEqualTo(
                         "role r has a limit of 3 connections, and a failover needs up to 4: alter"
                                 + " role r connection limit -1");
@@ -58,7 +58,7 @@ class LoginFitnessTest {
         assertThat(found(new NodeFitness.Login("m", true, -1, end))).isEmpty();
         assertThat(found(new NodeFitness.Login("m", true, -1, end.minusSeconds(1))))
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .asString()
                 .contains("expires on 2026-12-15", "alter role m valid until 'infinity'");
     }
@@ -66,14 +66,14 @@ class LoginFitnessTest {
     @Test
     void shouldBlockANodeOnWhichTheReplicationPasswordHasExpired() {
         assertThat(found(new NodeFitness.Login("r", true, -1, NOW.minusSeconds(1))))
-                .extracting(Defect::weight)
-                .containsExactly(Defect.Weight.UNFIT);
+                .extracting(ReadinessFinding::weight)
+                .containsExactly(ReadinessFinding.Weight.UNFIT);
     }
 
     @Test
     void shouldNameTheSessionsThatOnlyASuperuserCanEnd() {
         // When
-        List<Defect> found =
+        List<ReadinessFinding> found =
                 LoginFitness.of(
                         spec, "pg1", new NodeFitness.Logins(List.of(), List.of("7", "8")), NOW);
 
@@ -82,7 +82,7 @@ class LoginFitnessTest {
                 .singleElement()
                 .satisfies(
                         defect -> {
-                            assertThat(defect.weight()).isEqualTo(Defect.Weight.STUCK);
+                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
                             assertThat(defect.text())
                                     .endsWith(
                                             "select pg_terminate_backend(7),"
@@ -90,7 +90,7 @@ class LoginFitnessTest {
                         });
     }
 
-    private List<Defect> found(NodeFitness.Login... logins) {
+    private List<ReadinessFinding> found(NodeFitness.Login... logins) {
         return LoginFitness.of(
                 spec, "pg1", new NodeFitness.Logins(List.of(logins), List.of()), NOW);
     }

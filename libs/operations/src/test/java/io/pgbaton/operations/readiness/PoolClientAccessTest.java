@@ -61,7 +61,7 @@ class PoolClientAccessTest {
                 .get()
                 .satisfies(
                         defect -> {
-                            assertThat(defect.weight()).isEqualTo(Defect.Weight.URGENT);
+                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.URGENT);
                             assertThat(defect.text())
                                     .startsWith(
                                             "refuses new logins of role app to database orders through pool rw")
@@ -70,7 +70,7 @@ class PoolClientAccessTest {
         assertThat(defect("  allowedDifferences: ['login:app']\n", true)).isEmpty();
     }
 
-    private Optional<Defect> defect(String file, boolean expired) {
+    private Optional<ReadinessFinding> defect(String file, boolean expired) {
         return new PoolClientAccess(ClusterFiles.orders("pg%d", "10.0.0.%d", file), primary.build())
                 .defect("pg1", APP, null, expired);
     }

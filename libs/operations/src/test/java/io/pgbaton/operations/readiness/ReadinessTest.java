@@ -22,7 +22,7 @@ class ReadinessTest {
 
     private final ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", "");
     private final Map<String, NodeFitness> nodes = new TreeMap<>();
-    private final List<Defect> tried = new ArrayList<>();
+    private final List<ReadinessFinding> tried = new ArrayList<>();
 
     ReadinessTest() {
         for (int number = 1; number <= 3; number++) {
@@ -46,12 +46,12 @@ class ReadinessTest {
         Readiness readiness = readiness();
 
         // Then
-        assertThat(readiness.told())
+        assertThat(readiness.messages())
                 .singleElement()
                 .asString()
                 .startsWith("pg2: runs PostgreSQL 17.4")
                 .endsWith("update it to 17.5 or later");
-        assertThat(readiness.against("pg2")).isEmpty();
+        assertThat(readiness.promotionBlockers("pg2")).isEmpty();
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class ReadinessTest {
                         .set("synchronous_standby_names", names));
 
         // When
-        List<String> told = Readiness.of(Keeper.OTHERS, spec, nodes, tried, NOW).told();
+        List<String> told = Readiness.of(ManagedBy.OTHERS, spec, nodes, tried, NOW).messages();
 
         // Then
         assertThat(told).hasSize(fix == null ? 0 : 1).allMatch(text -> text.contains("to " + fix));
@@ -88,7 +88,7 @@ class ReadinessTest {
         put(2, Fit.node(2).set("idle_replication_slot_timeout", "3600"));
 
         // Then
-        assertThat(readiness().told())
+        assertThat(readiness().messages())
                 .singleElement()
                 .asString()
                 .startsWith("pg2: idle_replication_slot_timeout is 1h");
@@ -104,9 +104,9 @@ class ReadinessTest {
 
         // Then
         assertThat(readiness.isCritical()).isTrue();
-        assertThat(readiness.stuck()).isEmpty();
-        assertThat(readiness.against("pg1")).isEmpty();
-        assertThat(readiness.against("pg2"))
+        assertThat(readiness.unmodifiableNodes()).isEmpty();
+        assertThat(readiness.promotionBlockers("pg1")).isEmpty();
+        assertThat(readiness.promotionBlockers("pg2"))
                 .contains(
                         "has no line for replication by r from pg3 (10.0.0.3) in its pg_hba.conf: once it is"
                                 + " the primary, a standby there could not stream from it; add the line, and reload");
@@ -136,7 +136,7 @@ class ReadinessTest {
 
         // Then
         assertThat(readiness().isCritical()).isFalse();
-        assertThat(readiness().told())
+        assertThat(readiness().messages())
                 .containsExactly(
                         "pg2: has no line for database postgres by r from pg1 (10.0.0.1), pg3 (10.0.0.3) in its"
                                 + " pg_hba.conf: once it is the primary, an old primary could not rejoin with pg_rewind");
@@ -145,15 +145,16 @@ class ReadinessTest {
     @Test
     void shouldBlockANodeThatRejectsTheStepsOfAFailover() {
         // Given
-        tried.add(Defect.stuck("pg3", "cannot store a setting"));
+        tried.add(ReadinessFinding.stuck("pg3", "cannot store a setting"));
 
         // When
         Readiness readiness = readiness();
 
         // Then
         assertThat(readiness.isCritical()).isTrue();
-        assertThat(readiness.stuck()).containsExactly(Map.entry("pg3", "cannot store a setting"));
-        assertThat(readiness.told()).containsExactly("pg3: cannot store a setting");
+        assertThat(readiness.unmodifiableNodes())
+                .containsExactly(Map.entry("pg3", "cannot store a setting"));
+        assertThat(readiness.messages()).containsExactly("pg3: cannot store a setting");
     }
 
     @Test
@@ -169,13 +170,13 @@ class ReadinessTest {
 
         // Then
         String run = "grants are missing; run on the primary, in database postgres: ";
-        assertThat(readiness.told())
+        assertThat(readiness.messages())
                 .containsExactly(
                         "pg1, pg2: " + run + "grant this to c",
                         "pg1: a failover can lose commits of role app (synchronous_commit):"
                                 + " set it to on for them, or accept the risk of data loss",
                         "pg3: " + run + "grant that to c");
-        assertThat(readiness.stuck()).containsOnlyKeys("pg1", "pg2");
+        assertThat(readiness.unmodifiableNodes()).containsOnlyKeys("pg1", "pg2");
     }
 
     @Test
@@ -189,7 +190,7 @@ class ReadinessTest {
 
         // Then
         assertThat(readiness.isCritical()).isFalse();
-        assertThat(readiness.told())
+        assertThat(readiness.messages())
                 .containsExactly(
                         "pg1: wal_sender_timeout is 1m: an unresponsive primary is detected late; 3s is recommended",
                         "pg3: recovery_min_apply_delay is 1h, and a failover waits for its replay: set promotable: false");
@@ -204,7 +205,7 @@ class ReadinessTest {
 
         // Then
         assertThat(readiness().isCritical()).isFalse();
-        assertThat(readiness().told())
+        assertThat(readiness().messages())
                 .containsExactly("pg2: has a TLS certificate that expires on 2026-12-15; renew it");
     }
 
@@ -212,21 +213,22 @@ class ReadinessTest {
     @ValueSource(strings = {"pgbaton_7_pg3", "pgbaton_delayed_pg3"})
     void shouldNotReportARunningDelayedStandbyAsDown(String slot) {
         // Given
-        KeptWal.Slot idle = new KeptWal.Slot(slot, false, 500L << 20, null, "reserved", null);
-        put(1, Fit.node(1).keeping(new KeptWal(0, List.of(idle), null)));
-        List<String> withoutDelay = readiness().told();
+        WalRetention.Slot idle =
+                new WalRetention.Slot(slot, false, 500L << 20, null, "reserved", null);
+        put(1, Fit.node(1).keeping(new WalRetention(0, List.of(idle), null)));
+        List<String> withoutDelay = readiness().messages();
 
         // When
         put(
                 3,
                 Fit.node(3)
                         .set("recovery_min_apply_delay", "3600000")
-                        .keeping(new KeptWal(0, List.of(), null)));
+                        .keeping(new WalRetention(0, List.of(), null)));
 
         // Then
         assertThat(withoutDelay)
                 .anyMatch(text -> text.contains("for pg3, which has been disconnected"));
-        assertThat(readiness().told()).noneMatch(text -> text.contains("of WAL"));
+        assertThat(readiness().messages()).noneMatch(text -> text.contains("of WAL"));
     }
 
     private void put(int number, Fit fit) {

@@ -39,13 +39,13 @@ class ReplicationLoginsTest {
                         toPg2("pg3", Result.FAILED, AT + error));
 
         // Then
-        assertThat(found.against("pg2"))
+        assertThat(found.promotionBlockers("pg2"))
                 .get()
                 .asString()
                 .startsWith("pg3 cannot log in to this node as the replication role r (")
                 .contains(remedy)
                 .doesNotContain("connection to server");
-        assertThat(found.against("pg3")).isEmpty();
+        assertThat(found.promotionBlockers("pg3")).isEmpty();
     }
 
     @Test
@@ -58,7 +58,7 @@ class ReplicationLoginsTest {
 
         // Then
         assertThat(found.isCritical()).isFalse();
-        assertThat(found.told()).singleElement().asString().contains("pg_rewind");
+        assertThat(found.messages()).singleElement().asString().contains("pg_rewind");
     }
 
     @Test

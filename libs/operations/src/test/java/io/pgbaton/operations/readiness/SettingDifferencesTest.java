@@ -66,7 +66,7 @@ class SettingDifferencesTest {
                 new NodeProfile.Client("app", "orders", InetAddress.ofLiteral("10.1.0.1"), true));
 
         // Then
-        assertThat(nodes.compare().against("pg2"))
+        assertThat(nodes.compare().promotionBlockers("pg2"))
                 .get()
                 .asString()
                 .startsWith("ssl is 'off', but 'on' on the primary");
@@ -124,7 +124,8 @@ class SettingDifferencesTest {
         "0, bool, '', off",
         "Read Committed, enum, '', read committed"
     })
-    void shouldNormalizeEquivalentValues(String value, String type, String unit, String normalized) {
+    void shouldNormalizeEquivalentValues(
+            String value, String type, String unit, String normalized) {
         assertThat(ProfileReader.normalized(value, type, unit)).isEqualTo(normalized);
     }
 }

@@ -46,7 +46,7 @@ class SettingsFitnessTest {
                 .singleElement()
                 .satisfies(
                         defect -> {
-                            assertThat(defect.weight()).isEqualTo(Defect.Weight.WEAK);
+                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.WEAK);
                             assertThat(defect.text())
                                     .startsWith(name + " is set")
                                     .endsWith("alter system set " + name + " = ''");
@@ -61,7 +61,7 @@ class SettingsFitnessTest {
         // Then
         assertThat(found(2))
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .asString()
                 .contains("would not follow the next primary")
                 .endsWith(
@@ -76,7 +76,7 @@ class SettingsFitnessTest {
         // Then
         assertThat(found(1))
                 .singleElement()
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .asString()
                 .startsWith("wal_keep_size is 0")
                 .endsWith("alter system set wal_keep_size = '1GB', then select pg_reload_conf()");
@@ -112,7 +112,7 @@ class SettingsFitnessTest {
         assertThat(found(2))
                 .singleElement()
                 .isEqualTo(
-                        Defect.unfit(
+                        ReadinessFinding.unfit(
                                 "pg2",
                                 "has stopped replaying WAL: max_connections is 100, but pg1 has 200: it could not be a standby of that node; on"
                                         + " that node, as a superuser: alter system set max_connections = '200', then restart PostgreSQL on that node"));
@@ -166,7 +166,7 @@ class SettingsFitnessTest {
                 .singleElement()
                 .satisfies(
                         defect -> {
-                            assertThat(defect.weight()).isEqualTo(Defect.Weight.STUCK);
+                            assertThat(defect.weight()).isEqualTo(ReadinessFinding.Weight.STUCK);
                             assertThat(defect.text())
                                     .startsWith(name + " is set on the server's command line");
                         });
@@ -191,12 +191,12 @@ class SettingsFitnessTest {
         // Then
         assertThat(found(1))
                 .containsExactly(
-                        Defect.weak(
+                        ReadinessFinding.weak(
                                 "pg1",
                                 "would fail to restart: a.conf line 3: work_mem: setting could not be applied; fix the error, and reload"));
         assertThat(found(2))
                 .containsExactly(
-                        Defect.stuck(
+                        ReadinessFinding.stuck(
                                 "pg2",
                                 "can no longer reload its configuration files, and would fail to"
                                         + " start: a.conf line 4: syntax error; fix the error, and reload"));
@@ -213,7 +213,7 @@ class SettingsFitnessTest {
 
         // Then
         assertThat(found(2))
-                .extracting(Defect::text)
+                .extracting(ReadinessFinding::text)
                 .hasSize(2)
                 .last()
                 .isEqualTo(
@@ -260,12 +260,12 @@ class SettingsFitnessTest {
         nodes.put("pg" + number, fit.build());
     }
 
-    private List<Defect> found(int number) {
+    private List<ReadinessFinding> found(int number) {
         return of(spec, "pg" + number);
     }
 
-    private List<Defect> of(ClusterSpec declared, String node) {
+    private List<ReadinessFinding> of(ClusterSpec declared, String node) {
         return SettingsFitness.of(
-                Keeper.PGBATON, declared, nodes, node, Objects.requireNonNull(nodes.get(node)));
+                ManagedBy.PGBATON, declared, nodes, node, Objects.requireNonNull(nodes.get(node)));
     }
 }

@@ -23,7 +23,7 @@ class SlotDifferencesTest {
         // Then
         assertThat(nodes.text())
                 .contains("slot cdc would be lost", "not created with failover = true");
-        assertThat(nodes.compare().against("pg2")).isEmpty();
+        assertThat(nodes.compare().promotionBlockers("pg2")).isEmpty();
         nodes.allow("slot:cdc");
         assertThat(nodes.text()).isEmpty();
     }

@@ -50,7 +50,7 @@ class SoftwareDifferencesTest {
         nodes.standby.extensions.clear();
 
         // Then
-        assertThat(nodes.compare().told())
+        assertThat(nodes.compare().messages())
                 .singleElement()
                 .asString()
                 .contains("lacks the extension vector");
@@ -111,7 +111,7 @@ class SoftwareDifferencesTest {
                         "orders", "en_US.UTF-8", "2.17", version, installed));
 
         // Then
-        assertThat(nodes.compare().against("pg2")).get().asString().startsWith(finding);
+        assertThat(nodes.compare().promotionBlockers("pg2")).get().asString().startsWith(finding);
         nodes.allow("collation");
         assertThat(nodes.verdict()).isEqualTo("same");
     }

@@ -36,7 +36,8 @@ final class TwoNodes {
 
     Readiness compare() {
         ClusterSpec spec = ClusterFiles.orders("pg%d", "10.0.0.%d", file);
-        return new StandbyComparison(Keeper.PGBATON, spec, AllowedDifferences.of(spec), this::enter)
+        return new StandbyComparison(
+                        ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), this::enter)
                 .of(Map.of("pg1", primary.build(), "pg2", standby.build()));
     }
 
@@ -50,7 +51,7 @@ final class TwoNodes {
     }
 
     String text() {
-        return String.join("\n", compare().told());
+        return String.join("\n", compare().messages());
     }
 
     private DatabaseUsage enter(String node, String database) throws NodeException {

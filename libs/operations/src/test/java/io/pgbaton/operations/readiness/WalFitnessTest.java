@@ -68,11 +68,11 @@ class WalFitnessTest {
     @Test
     void shouldNameTheSettingThatInvalidatedASlot() {
         // Given
-        KeptWal.Slot slot =
-                new KeptWal.Slot("pgbaton_7_pg2", false, 0, SINCE, "lost", "idle_timeout");
+        WalRetention.Slot slot =
+                new WalRetention.Slot("pgbaton_7_pg2", false, 0, SINCE, "lost", "idle_timeout");
 
         // Then
-        assertThat(told(new KeptWal(-1, List.of(slot), null)))
+        assertThat(told(new WalRetention(-1, List.of(slot), null)))
                 .singleElement()
                 .asString()
                 .contains("idle_replication_slot_timeout")
@@ -93,12 +93,12 @@ class WalFitnessTest {
 
     @Test
     void shouldReportAGrowingWalDirectoryWhateverTheCause() {
-        assertThat(told(new KeptWal(2048L << 20, List.of(), null))).isEmpty();
-        assertThat(told(new KeptWal(2049L << 20, List.of(), null)))
+        assertThat(told(new WalRetention(2048L << 20, List.of(), null))).isEmpty();
+        assertThat(told(new WalRetention(2049L << 20, List.of(), null)))
                 .singleElement()
                 .asString()
                 .startsWith("pg_wal holds 2049 MB, far more than max_wal_size");
-        assertThat(told(new KeptWal(2049L << 20, List.of(), SINCE)))
+        assertThat(told(new WalRetention(2049L << 20, List.of(), SINCE)))
                 .singleElement()
                 .asString()
                 .startsWith(
@@ -107,17 +107,17 @@ class WalFitnessTest {
                                 + " no segment could be archived: fix archive_command");
     }
 
-    private List<String> told(KeptWal wal) {
-        return WalFitness.of(Keeper.PGBATON, spec, "pg1", wal, fit.build().settings()).stream()
-                .map(Defect::text)
+    private List<String> told(WalRetention wal) {
+        return WalFitness.of(ManagedBy.PGBATON, spec, "pg1", wal, fit.build().settings()).stream()
+                .map(ReadinessFinding::text)
                 .toList();
     }
 
-    private static KeptWal slot(String name, boolean active, long megabytes, String status) {
+    private static WalRetention slot(String name, boolean active, long megabytes, String status) {
         @Nullable Instant idle = active ? null : SINCE;
-        return new KeptWal(
+        return new WalRetention(
                 -1,
-                List.of(new KeptWal.Slot(name, active, megabytes << 20, idle, status, null)),
+                List.of(new WalRetention.Slot(name, active, megabytes << 20, idle, status, null)),
                 null);
     }
 }

@@ -6,8 +6,8 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Restoration.State;
-import io.pgbaton.cluster.domain.RestoredNode;
-import io.pgbaton.cluster.domain.RestoredNode.Step;
+import io.pgbaton.cluster.domain.RestoreProgress;
+import io.pgbaton.cluster.domain.RestoreProgress.Step;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -172,7 +172,7 @@ class BackInTimeModelTest {
             next.add(world.in(State.CANCELLED));
             // The decider arms the nodes and waits for all to flush a marker, so they must be
             // running.
-            if (BackInTime.awaited(order(world), NODES, told(world)).isEmpty()
+            if (RestoreAction.awaited(order(world), NODES, told(world)).isEmpty()
                     && world.all(Node::runs)) {
                 next.add(world.in(State.DONE));
             }
@@ -211,8 +211,8 @@ class BackInTimeModelTest {
 
     private static Node decided(World world, String name, Node node) {
         Restoration order = world.order() == null ? null : order(world);
-        BackInTime next =
-                BackInTime.of(
+        RestoreAction next =
+                RestoreAction.of(
                                 name,
                                 node.restored() ? "this" : "",
                                 true,
@@ -223,23 +223,23 @@ class BackInTimeModelTest {
                         .orElse(null);
         return switch (next) {
             case null -> node.plans(Plan.START_AS_IT_IS);
-            case BackInTime.Start s -> node.tells(Step.READY).plans(Plan.START);
-            case BackInTime.Wait w -> node.tells(Step.STOPPED);
-            case BackInTime.Restore r -> node.tells(Step.STOPPED).plans(Plan.RESTORE);
-            case BackInTime.Copy c -> node.tells(Step.STOPPED).plans(Plan.COPY);
-            case BackInTime.Undo u -> node.tells(Step.STOPPED).plans(Plan.UNDO);
+            case RestoreAction.Start s -> node.tells(Step.READY).plans(Plan.START);
+            case RestoreAction.Wait w -> node.tells(Step.STOPPED);
+            case RestoreAction.Restore r -> node.tells(Step.STOPPED).plans(Plan.RESTORE);
+            case RestoreAction.Copy c -> node.tells(Step.STOPPED).plans(Plan.COPY);
+            case RestoreAction.Undo u -> node.tells(Step.STOPPED).plans(Plan.UNDO);
         };
     }
 
-    private static Map<String, RestoredNode> told(World world) {
-        Map<String, RestoredNode> told = new HashMap<>();
+    private static Map<String, RestoreProgress> told(World world) {
+        Map<String, RestoreProgress> told = new HashMap<>();
         world.nodes()
                 .forEach(
                         (name, node) -> {
                             if (node.told() != null) {
                                 told.put(
                                         name,
-                                        new RestoredNode(
+                                        new RestoreProgress(
                                                 name,
                                                 "this",
                                                 node.told(),
@@ -261,7 +261,7 @@ class BackInTimeModelTest {
                 1,
                 1,
                 SOURCE,
-                Restoration.above(Epoch.NONE),
+                Restoration.promiseAbove(Epoch.NONE),
                 world.gone(),
                 false,
                 Objects.requireNonNull(world.order()),

@@ -2,13 +2,13 @@ package io.pgbaton.operations.rejoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class PreparationTest {
         Preparation preparation = of("pg2", topology(4, "pg2"), null, new Epoch(4), false);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -38,7 +38,7 @@ class PreparationTest {
         Preparation preparation = of("pg3", topology(4, "pg2"), open(5), new Epoch(3), true);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -47,7 +47,7 @@ class PreparationTest {
         Preparation preparation = of("pg1", null, null, Epoch.NONE, false);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -56,7 +56,8 @@ class PreparationTest {
         Preparation preparation = of("pg1", topology(4, "pg2"), null, new Epoch(4), false);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", new Epoch(4), false));
+        assertThat(preparation)
+                .isEqualTo(new Preparation.BecomeStandby("pg2", new Epoch(4), false));
     }
 
     @Test
@@ -72,7 +73,7 @@ class PreparationTest {
     void shouldStartTheCandidateOfAnOpenJournal() {
         // Given
         Journal chosen =
-                open(5).choosing(
+                open(5).withCandidate(
                                 new Journal.Candidate(
                                         "pg3", rule(5, "pg3"), new Fork(1, new Lsn(1000), null)),
                                 Map.of());
@@ -81,7 +82,7 @@ class PreparationTest {
         Preparation preparation = of("pg3", topology(4, "pg2"), chosen, new Epoch(5), false);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -89,9 +90,9 @@ class PreparationTest {
         // Given
         Fork fork = new Fork(1, new Lsn(1000), null);
         Journal chosen =
-                open(5).choosing(new Journal.Candidate("pg3", rule(5, "pg3"), fork), Map.of());
+                open(5).withCandidate(new Journal.Candidate("pg3", rule(5, "pg3"), fork), Map.of());
         Topology topology = topology(4, "pg2");
-        Preparation.Known open = new Preparation.Known(topology, chosen, null, List.of());
+        Preparation.EtcdState open = new Preparation.EtcdState(topology, chosen, null, List.of());
         EpochRecord abandoned =
                 new EpochRecord(
                         new Epoch(5),
@@ -99,18 +100,18 @@ class PreparationTest {
                         rule(5, "pg3"),
                         chosen,
                         List.of());
-        Preparation.Known later =
-                new Preparation.Known(
+        Preparation.EtcdState later =
+                new Preparation.EtcdState(
                         topology,
                         open(6),
                         null,
                         List.of(abandoned, record(4, "pg2", EpochRecord.Outcome.SEALED)));
 
         // When, Then
-        for (Preparation.Known known : List.of(open, later)) {
-            assertThat(known.chosenAt("pg3", new Promise(new Epoch(5), 9))).contains(fork);
-            assertThat(known.chosenAt("pg3", new Promise(new Epoch(6), 9))).isEmpty();
-            assertThat(known.chosenAt("pg1", new Promise(new Epoch(5), 9))).isEmpty();
+        for (Preparation.EtcdState known : List.of(open, later)) {
+            assertThat(known.forkWhenChosen("pg3", new Promise(new Epoch(5), 9))).contains(fork);
+            assertThat(known.forkWhenChosen("pg3", new Promise(new Epoch(6), 9))).isEmpty();
+            assertThat(known.forkWhenChosen("pg1", new Promise(new Epoch(5), 9))).isEmpty();
         }
     }
 
@@ -120,19 +121,19 @@ class PreparationTest {
         // Given
         Fork fork = new Fork(1, new Lsn(1000), null);
         Journal done =
-                open(5).choosing(new Journal.Candidate("pg3", rule(5, "pg3"), fork), Map.of())
-                        .in(RecoveryPhase.SEALING)
-                        .in(RecoveryPhase.DONE);
+                open(5).withCandidate(new Journal.Candidate("pg3", rule(5, "pg3"), fork), Map.of())
+                        .withPhase(RecoveryPhase.SEALING)
+                        .withPhase(RecoveryPhase.DONE);
         EpochRecord sealed =
                 new EpochRecord(
                         new Epoch(5), EpochRecord.Outcome.SEALED, rule(5, "pg3"), done, List.of());
 
         // When
-        Preparation.Known known =
-                new Preparation.Known(topology(5, "pg3"), done, null, List.of(sealed));
+        Preparation.EtcdState known =
+                new Preparation.EtcdState(topology(5, "pg3"), done, null, List.of(sealed));
 
         // Then
-        assertThat(known.chosenAt("pg3", new Promise(new Epoch(5), 9))).isEmpty();
+        assertThat(known.forkWhenChosen("pg3", new Promise(new Epoch(5), 9))).isEmpty();
     }
 
     @Test
@@ -142,12 +143,12 @@ class PreparationTest {
                 of(
                         "pg1",
                         topology(4, "pg2"),
-                        open(5).in(RecoveryPhase.READOPTING).in(RecoveryPhase.DONE),
+                        open(5).withPhase(RecoveryPhase.READOPTING).withPhase(RecoveryPhase.DONE),
                         new Epoch(4),
                         false);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.Follow.class);
+        assertThat(preparation).isInstanceOf(Preparation.BecomeStandby.class);
     }
 
     @Test
@@ -161,7 +162,7 @@ class PreparationTest {
         Preparation preparation = of("pg1", topology(4, "pg2"), null, new Epoch(4), false);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", new Epoch(4), true));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg2", new Epoch(4), true));
     }
 
     @Test
@@ -175,7 +176,8 @@ class PreparationTest {
         Preparation preparation = of("pg1", topology(6, "pg2"), null, new Epoch(6), false);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", new Epoch(6), false));
+        assertThat(preparation)
+                .isEqualTo(new Preparation.BecomeStandby("pg2", new Epoch(6), false));
     }
 
     /**
@@ -191,7 +193,7 @@ class PreparationTest {
         Preparation preparation = of("pg3", topology(4, "pg1"), null, new Epoch(4), true);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg1", new Epoch(4), true));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg1", new Epoch(4), true));
     }
 
     @Test
@@ -204,7 +206,7 @@ class PreparationTest {
         Preparation preparation = of("pg3", topology(6, "pg1"), null, new Epoch(5), false);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg1", new Epoch(6), true));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg1", new Epoch(6), true));
     }
 
     /** The node never promised that epoch, so it never followed that epoch's candidate. */
@@ -217,7 +219,7 @@ class PreparationTest {
         Preparation preparation = of("pg3", topology(4, "pg1"), null, new Epoch(2), true);
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     /** The standby's data may be needed until a later epoch is sealed. */
@@ -231,7 +233,7 @@ class PreparationTest {
         Preparation unsealed = of("pg3", topology(2, "pg1"), null, new Epoch(3), true);
 
         // Then
-        assertThat(List.of(open, unsealed)).hasOnlyElementsOfType(Preparation.AsItIs.class);
+        assertThat(List.of(open, unsealed)).hasOnlyElementsOfType(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -243,10 +245,10 @@ class PreparationTest {
         Preparation preparation =
                 Preparation.of(
                         new Preparation.Node("pg3", new Promise(new Epoch(4), 7), true, false),
-                        new Preparation.Known(topology(4, "pg1"), null, null, epochs));
+                        new Preparation.EtcdState(topology(4, "pg1"), null, null, epochs));
 
         // Then
-        assertThat(preparation).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(preparation).isInstanceOf(Preparation.StartUnchanged.class);
     }
 
     /** Covers V1, and that only the sealed primary starts as a primary once there is an epoch. */
@@ -273,12 +275,12 @@ class PreparationTest {
                         new Epoch(promised),
                         false);
         switch (preparation) {
-            case Preparation.Follow follow -> {
+            case Preparation.BecomeStandby follow -> {
                 assertThat(follow.epoch().number()).isGreaterThanOrEqualTo(promised);
                 assertThat(follow.epoch()).isEqualTo(new Epoch(sealed));
                 assertThat(journal).isLessThanOrEqualTo(sealed);
             }
-            case Preparation.AsItIs start -> assertThat(primary).isEqualTo("pg1");
+            case Preparation.StartUnchanged start -> assertThat(primary).isEqualTo("pg1");
             case Preparation.Wait wait ->
                     assertThat(journal > sealed || promised > sealed).isTrue();
         }
@@ -292,7 +294,7 @@ class PreparationTest {
             boolean standby) {
         return Preparation.of(
                 new Preparation.Node(node, new Promise(promised, 7), standby, true),
-                new Preparation.Known(topology, journal, null, epochs));
+                new Preparation.EtcdState(topology, journal, null, epochs));
     }
 
     private static Topology topology(long epoch, String primary) {
@@ -305,8 +307,8 @@ class PreparationTest {
                 new Epoch(epoch), 1, Journal.Kind.FAILOVER, "pg2", "dead", Instant.EPOCH);
     }
 
-    private static DurabilityRule rule(long epoch, String primary) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of("other")), 1);
+    private static QuorumRule rule(long epoch, String primary) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of("other")), 1);
     }
 
     private static EpochRecord abandoned(long epoch, String... toReclone) {

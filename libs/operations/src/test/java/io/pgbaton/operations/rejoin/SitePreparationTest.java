@@ -2,11 +2,11 @@ package io.pgbaton.operations.rejoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteRecord;
 import io.pgbaton.cluster.domain.Topology;
@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the decision for pg1 of site a, which is about to start. */
 class SitePreparationTest {
-    private static final Preparation START = new Preparation.AsItIs("as usual");
+    private static final Preparation START = new Preparation.StartUnchanged("as usual");
     private static final Topology HOME = topology(5, "pg1", "pg2", 2);
     private static final Topology FAR = topology(1000, "pg4", "pg5", 3);
     private static final SiteRecord WITNESSED = SiteRecord.NONE.witnessedBy(Map.of("pg2", "100.5"));
 
-    private final Map<String, SitePreparation.Word> words = new HashMap<>();
+    private final Map<String, SitePreparation.NodeReport> words = new HashMap<>();
     private final List<String> asked = new ArrayList<>();
     private ClusterSpec spec = ClusterFiles.atSite("a", "");
 
@@ -75,9 +75,9 @@ class SitePreparationTest {
     void I13_shouldNotRewindWalWhoseTimelineTheOtherSiteMayOwnToo() {
         // Given
         SiteRecord left =
-                SiteRecord.NONE.leaving(
+                SiteRecord.NONE.withBranchPoint(
                         List.of("pg1"),
-                        new SiteRecord.Left(
+                        new SiteRecord.BranchPoint(
                                 FAR.epoch(), new Fork(1, Lsn.parse("0/500"), null), true));
 
         // When, Then
@@ -85,9 +85,9 @@ class SitePreparationTest {
         assertThat(follower(left, 2)).isEqualTo(follow(true));
         assertThat(
                         follower(
-                                left.leaving(
+                                left.withBranchPoint(
                                         List.of("pg1"),
-                                        new SiteRecord.Left(
+                                        new SiteRecord.BranchPoint(
                                                 new Epoch(3000),
                                                 new Fork(2, Lsn.ZERO, null),
                                                 false)),
@@ -137,7 +137,7 @@ class SitePreparationTest {
             boolean mayReclone,
             SitePreparation.Data data) {
         return new SitePreparation(
-                        spec, new Preparation.Known(topology, null, null, List.of()), record)
+                        spec, new Preparation.EtcdState(topology, null, null, List.of()), record)
                 .of(
                         usual,
                         new Preparation.Node(
@@ -147,18 +147,19 @@ class SitePreparationTest {
                             List<String> names =
                                     nodes.stream().map(ClusterSpec.Node::name).toList();
                             asked.addAll(names);
-                            Map<String, SitePreparation.Word> answers = new HashMap<>(words);
+                            Map<String, SitePreparation.NodeReport> answers = new HashMap<>(words);
                             answers.keySet().retainAll(names);
                             return answers;
                         });
     }
 
     private void says(String node, String started, long promised) {
-        words.put(node, new SitePreparation.Word(started, new Promise(new Epoch(promised), 9)));
+        words.put(
+                node, new SitePreparation.NodeReport(started, new Promise(new Epoch(promised), 9)));
     }
 
     private static Preparation follow(boolean cloneOnly) {
-        return new Preparation.Follow("pg4", FAR.epoch(), cloneOnly);
+        return new Preparation.BecomeStandby("pg4", FAR.epoch(), cloneOnly);
     }
 
     private static Topology topology(long number, String primary, String voter, int timeline) {
@@ -166,7 +167,7 @@ class SitePreparationTest {
         return new Topology(
                 epoch,
                 primary,
-                new DurabilityRule(epoch, primary, new TreeSet<>(Set.of(voter)), 1),
+                new QuorumRule(epoch, primary, new TreeSet<>(Set.of(voter)), 1),
                 null,
                 timeline,
                 Instant.EPOCH,

@@ -2,13 +2,13 @@ package io.pgbaton.operations.rejoin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Refusal;
@@ -44,7 +44,7 @@ class UnsealedPreparationTest {
         Preparation preparation = of("pg1", sealing("pg1"), 5, false);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", FIVE, false));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg2", FIVE, false));
     }
 
     /**
@@ -54,7 +54,7 @@ class UnsealedPreparationTest {
     @Test
     void shouldLetAFormerCandidateFollowTheOldPrimaryThatIsBeingReadopted() {
         // Given
-        Journal readopting = open().in(RecoveryPhase.READOPTING);
+        Journal readopting = open().withPhase(RecoveryPhase.READOPTING);
 
         // When
         Preparation unasked = of("pg2", readopting, 5, false);
@@ -63,7 +63,7 @@ class UnsealedPreparationTest {
         Preparation noVoter = of("pg3", readopting, 5, false);
 
         // Then
-        assertThat(asked).isEqualTo(new Preparation.Follow("pg1", FIVE, false));
+        assertThat(asked).isEqualTo(new Preparation.BecomeStandby("pg1", FIVE, false));
         assertThat(List.of(unasked, noVoter)).hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
@@ -79,7 +79,8 @@ class UnsealedPreparationTest {
         Preparation during = of("pg1", sealing("pg1"), 5, false);
 
         // Then
-        assertThat(List.of(later, old, during)).hasOnlyElementsOfType(Preparation.AsItIs.class);
+        assertThat(List.of(later, old, during))
+                .hasOnlyElementsOfType(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -118,7 +119,7 @@ class UnsealedPreparationTest {
         Preparation preparation = of("pg3", sealing("pg3"), 5, true);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg2", FIVE, true));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg2", FIVE, true));
     }
 
     @Test
@@ -134,7 +135,7 @@ class UnsealedPreparationTest {
 
         // Then
         assertThat(List.of(onTheLine, noVoter, notRevoked))
-                .hasOnlyElementsOfType(Preparation.AsItIs.class);
+                .hasOnlyElementsOfType(Preparation.StartUnchanged.class);
     }
 
     /** The old primary has every acknowledged commit, and no other node can be promoted. */
@@ -145,10 +146,11 @@ class UnsealedPreparationTest {
 
         // When
         Preparation asked = of("pg1", open(), 4, false);
-        Preparation readopting = of("pg1", open().in(RecoveryPhase.READOPTING), 5, false);
+        Preparation readopting = of("pg1", open().withPhase(RecoveryPhase.READOPTING), 5, false);
 
         // Then
-        assertThat(List.of(asked, readopting)).hasOnlyElementsOfType(Preparation.AsItIs.class);
+        assertThat(List.of(asked, readopting))
+                .hasOnlyElementsOfType(Preparation.StartUnchanged.class);
     }
 
     @Test
@@ -163,7 +165,8 @@ class UnsealedPreparationTest {
         Preparation notNamed = of("pg1", open(), 4, false);
         refusal = refusal(5, "too-few-revoked", "pg1", "pg3");
         Preparation somebodyElse = of("pg2", open(), 4, false);
-        Journal forced = open().with(new Journal.Step(Journal.ORDERED, Instant.EPOCH, 0, "ada"));
+        Journal forced =
+                open().withStep(new Journal.Step(Journal.FORCED_STEP, Instant.EPOCH, 0, "ada"));
         Preparation ordered = of("pg1", forced, 4, false);
 
         // Then
@@ -178,11 +181,11 @@ class UnsealedPreparationTest {
         refusal = refusal(5, "too-few-revoked", "pg2", "pg3");
         Journal inVain =
                 Journal.begin(new Epoch(4), 1, Journal.Kind.FAILOVER, "pg1", "dead", Instant.EPOCH)
-                        .choosing(
+                        .withCandidate(
                                 new Journal.Candidate(
                                         "pg2", rule(4, "pg2", "pg3"), new Fork(1, LSN, null)),
                                 Map.of())
-                        .in(RecoveryPhase.ABANDONED);
+                        .withPhase(RecoveryPhase.ABANDONED);
         epochs.add(
                 new EpochRecord(
                         new Epoch(4),
@@ -199,7 +202,7 @@ class UnsealedPreparationTest {
         Preparation unasked = of("pg2", open(), 4, false);
 
         // Then
-        assertThat(last).isInstanceOf(Preparation.AsItIs.class);
+        assertThat(last).isInstanceOf(Preparation.StartUnchanged.class);
         assertThat(List.of(another, unasked)).hasOnlyElementsOfType(Preparation.Wait.class);
     }
 
@@ -222,13 +225,13 @@ class UnsealedPreparationTest {
         Preparation preparation = of("pg3", null, 4, true);
 
         // Then
-        assertThat(preparation).isEqualTo(new Preparation.Follow("pg1", new Epoch(4), true));
+        assertThat(preparation).isEqualTo(new Preparation.BecomeStandby("pg1", new Epoch(4), true));
     }
 
     private Preparation of(String node, @Nullable Journal journal, long promised, boolean standby) {
         return Preparation.of(
                 new Preparation.Node(node, new Promise(new Epoch(promised), 7), standby, true),
-                new Preparation.Known(
+                new Preparation.EtcdState(
                         new Topology(
                                 sealed,
                                 "pg1",
@@ -252,11 +255,11 @@ class UnsealedPreparationTest {
 
     /** Returns a journal in which pg2 is promoted and waits for the given voter. */
     private static Journal sealing(String voter) {
-        return chosen(voter).in(RecoveryPhase.SEALING);
+        return chosen(voter).withPhase(RecoveryPhase.SEALING);
     }
 
     private static Journal chosen(String voter) {
-        return open().choosing(
+        return open().withCandidate(
                         new Journal.Candidate("pg2", rule(5, "pg2", voter), new Fork(1, LSN, null)),
                         Map.of());
     }
@@ -274,7 +277,7 @@ class UnsealedPreparationTest {
                 List.of(toReclone));
     }
 
-    private static DurabilityRule rule(long epoch, String primary, String voter) {
-        return new DurabilityRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voter)), 1);
+    private static QuorumRule rule(long epoch, String primary, String voter) {
+        return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voter)), 1);
     }
 }

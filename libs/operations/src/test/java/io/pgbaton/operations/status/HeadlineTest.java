@@ -2,17 +2,17 @@ package io.pgbaton.operations.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.DurabilityRule;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.domain.StandingAlert;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.StandingVerdict;
 import io.pgbaton.operations.status.Headline.Tone;
 import io.pgbaton.operations.status.NodeCondition.Kind;
 import java.time.Instant;
@@ -36,14 +36,14 @@ class HeadlineTest {
     private boolean degraded;
     private Topology topology;
     private @Nullable Member decider;
-    private @Nullable StandingVerdict verdict;
+    private @Nullable CurrentVerdict verdict;
     private @Nullable Suspicion suspicion;
     private @Nullable Journal journal;
     private @Nullable Refusal refusal;
 
     private List<ClusterStatus.NodeLine> nodes;
     private List<ClusterStatus.PoolLine> pools = List.of();
-    private final List<StandingAlert> alerts = new ArrayList<>();
+    private final List<FiringAlert> alerts = new ArrayList<>();
 
     HeadlineTest() {
         quorum = true;
@@ -111,7 +111,7 @@ class HeadlineTest {
     @Test
     void shouldReportWhyNoStandbyReplacesADeadPrimary() {
         // Given
-        verdict = new StandingVerdict(EPOCH, "pg1", "dead", NOON, "refused");
+        verdict = new CurrentVerdict(EPOCH, "pg1", "dead", NOON, "refused");
         refusal = new Refusal(EPOCH, "too-few-reachable", "too few are reachable", Map.of(), NOON);
 
         // When
@@ -133,7 +133,7 @@ class HeadlineTest {
     })
     void shouldDescribeKnownAndUnknownVerdicts(String label, Tone tone, String text) {
         // Given
-        verdict = new StandingVerdict(EPOCH, "pg1", label, NOON, "why");
+        verdict = new CurrentVerdict(EPOCH, "pg1", label, NOON, "why");
 
         // When, then
         assertThat(headline()).isEqualTo(new Headline(tone, text));
@@ -206,7 +206,7 @@ class HeadlineTest {
     @Test
     void shouldTreatAnUnknownSeverityAsAWarning() {
         // Given
-        alerts.add(new StandingAlert("orders", "new", "notice", "text", "refusals.md", NOON));
+        alerts.add(new FiringAlert("orders", "new", "notice", "text", "refusals.md", NOON));
 
         // When, then
         assertThat(headline().tone()).isEqualTo(Tone.WARNING);
@@ -242,7 +242,7 @@ class HeadlineTest {
         nodes = List.of(nodes.getFirst(), node("pg2", role, kind, details));
 
         // When, then
-        assertThat(Shortcomings.of(status()).isEmpty()).isEqualTo(healthy);
+        assertThat(HealthProblems.of(status()).isEmpty()).isEqualTo(healthy);
     }
 
     @Test
@@ -251,7 +251,7 @@ class HeadlineTest {
         pools = List.of(servingPool("a", ""), servingPool("b", ", routes to pg2:5432 instead"));
 
         // When, then
-        assertThat(Shortcomings.of(status()))
+        assertThat(HealthProblems.of(status()))
                 .containsExactly("pool b: serving, routes to pg2:5432 instead");
     }
 
@@ -287,7 +287,7 @@ class HeadlineTest {
     private void alert(String name, String text) {
 
         alerts.add(
-                new StandingAlert(
+                new FiringAlert(
                         "orders", name, Severity.CRITICAL, text, "refusals.md#" + name, NOON));
     }
 
@@ -325,8 +325,7 @@ class HeadlineTest {
     }
 
     private static Topology topology(int n) {
-        DurabilityRule rule =
-                new DurabilityRule(EPOCH, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
+        QuorumRule rule = new QuorumRule(EPOCH, "pg1", new TreeSet<>(List.of("pg2", "pg3")), n);
         return new Topology(EPOCH, "pg1", rule, null, 2, NOON, "failover");
     }
 

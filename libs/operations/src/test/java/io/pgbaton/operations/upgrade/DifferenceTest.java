@@ -18,9 +18,9 @@ class DifferenceTest {
                         new Difference(Kind.WRITTEN, "rows of public.bill in orders"));
 
         // Then
-        assertThat(Difference.told(List.of(), List.of(), "switchover")).isEmpty();
+        assertThat(Difference.describeUnaccepted(List.of(), List.of(), "switchover")).isEmpty();
         assertThat(
-                        Difference.told(
+                        Difference.describeUnaccepted(
                                 found,
                                 List.of("role ann", "rows of public.bill in orders"),
                                 "switchover"))
@@ -36,7 +36,7 @@ class DifferenceTest {
                         new Difference(Kind.CHANGED, "view public.totals in orders"));
 
         // Then
-        assertThat(Difference.told(found, List.of("role ann"), "switchback"))
+        assertThat(Difference.describeUnaccepted(found, List.of("role ann"), "switchback"))
                 .hasValueSatisfying(
                         why ->
                                 assertThat(why)
@@ -57,7 +57,7 @@ class DifferenceTest {
         many.add(new Difference(Kind.CHANGED, "table public.late"));
 
         // Then
-        assertThat(Difference.told(many, List.of(), "switchover"))
+        assertThat(Difference.describeUnaccepted(many, List.of(), "switchover"))
                 .hasValueSatisfying(
                         why ->
                                 assertThat(why)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.operations.upgrade.Difference.Kind;
-import io.pgbaton.operations.upgrade.RowProof.Doubt;
+import io.pgbaton.operations.upgrade.RowComparison.Doubt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,8 +28,8 @@ class SchemaChangesTest {
         SchemaChanges one = changes(Map.of("role ann", "1", "table public.late", "gone"));
 
         // Then
-        assertThat(NONE.against(NONE)).isEmpty();
-        assertThat(one.against(one)).isEmpty();
+        assertThat(NONE.blockingDifferences(NONE)).isEmpty();
+        assertThat(one.blockingDifferences(one)).isEmpty();
     }
 
     @Test
@@ -39,11 +39,11 @@ class SchemaChangesTest {
         SchemaChanges other = changes(Map.of("role ann", "2", "role bob", "1", "role eve", "1"));
 
         // Then
-        assertThat(one.against(other))
+        assertThat(one.blockingDifferences(other))
                 .containsExactly(
                         new Difference(Kind.CHANGED, "role ann"),
                         new Difference(Kind.CHANGED, "role eve"));
-        assertThat(other.against(one)).isEqualTo(one.against(other));
+        assertThat(other.blockingDifferences(one)).isEqualTo(one.blockingDifferences(other));
     }
 
     /** The tables exist on both sides, but their rows would be missing or different. */
@@ -59,11 +59,11 @@ class SchemaChangesTest {
                         NONE.clients());
 
         // Then
-        assertThat(NONE.against(follower))
+        assertThat(NONE.blockingDifferences(follower))
                 .containsExactly(
                         new Difference(Kind.LEFT_OUT, "rows of public.late"),
                         new Difference(Kind.WRITTEN, "rows of public.bill"));
-        assertThat(follower.against(NONE))
+        assertThat(follower.blockingDifferences(NONE))
                 .containsExactly(new Difference(Kind.LEFT_OUT, "rows of public.late"));
     }
 
@@ -74,11 +74,11 @@ class SchemaChangesTest {
         SchemaChanges few = new SchemaChanges(Map.of(), List.of(), List.of(), Set.of(), 99);
 
         // Then
-        assertThat(NONE.against(few))
+        assertThat(NONE.blockingDifferences(few))
                 .containsExactly(
                         new Difference(Kind.KEPT_OUT, "host all app 10.0.0.0/8"),
                         new Difference(Kind.TOO_SMALL, "max_connections 99 of 100"));
-        assertThat(few.against(NONE)).isEmpty();
+        assertThat(few.blockingDifferences(NONE)).isEmpty();
     }
 
     /** Each version's catalogs have columns that the other version lacks. */
@@ -125,9 +125,9 @@ class SchemaChangesTest {
         Doubt unseen = new Doubt("public.large", false, null);
 
         // Then
-        assertThat(RowProof.differences(Map.of("orders", List.of(other, moving))))
+        assertThat(RowComparison.differences(Map.of("orders", List.of(other, moving))))
                 .containsExactly(new Difference(Kind.OTHER_ROWS, "rows of public.bill in orders"));
-        assertThat(RowProof.differences(Map.of("orders", List.of(moving, unseen))))
+        assertThat(RowComparison.differences(Map.of("orders", List.of(moving, unseen))))
                 .containsExactly(
                         new Difference(Kind.UNPROVEN, "rows of public.busy in orders"),
                         new Difference(Kind.UNPROVEN, "rows of public.large in orders"));
@@ -140,9 +140,11 @@ class SchemaChangesTest {
                 List.of("rows of public.bill in orders", "rows of public.post in wiki", "role a");
 
         // Then
-        assertThat(RowProof.tablesOf("orders", agreed)).containsExactly("public.bill");
-        assertThat(RowProof.tablesOf("shop", agreed)).isEmpty();
-        assertThat(RowProof.tablesOf("postgres", List.of("rows of public.t", "table public.t")))
+        assertThat(RowComparison.tablesOf("orders", agreed)).containsExactly("public.bill");
+        assertThat(RowComparison.tablesOf("shop", agreed)).isEmpty();
+        assertThat(
+                        RowComparison.tablesOf(
+                                "postgres", List.of("rows of public.t", "table public.t")))
                 .containsExactly("public.t");
     }
 

@@ -46,7 +46,7 @@ final class ConsoleAnswers {
      * Returns whether a command failed because the user is only in {@code stats_users}, and not in
      * {@code admin_users}.
      */
-    static boolean looksOnly(NodeException answer) {
+    static boolean isAdminAccessDenied(NodeException answer) {
         return answer.kind() == Kind.SQL && text(answer).contains("admin access needed");
     }
 
@@ -69,7 +69,7 @@ final class ConsoleAnswers {
      * Returns whether the result of {@code SHOW STATE} says that all of PgBouncer is paused or
      * suspended.
      */
-    static boolean held(Rows rows) {
+    static boolean globallyPaused(Rows rows) {
         return rows.values().stream()
                 .anyMatch(row -> !"active".equals(row.getFirst()) && "yes".equals(row.getLast()));
     }
@@ -116,12 +116,12 @@ final class ConsoleAnswers {
      * @param pools the result of {@code SHOW POOLS}, read after it
      * @param servers the result of {@code SHOW SERVERS}, read last
      */
-    static boolean quiet(List<String> names, Rows databases, Rows pools, Rows servers) {
+    static boolean pausedAndDrained(List<String> names, Rows databases, Rows pools, Rows servers) {
         Map<String, DatabaseState> found = databases(databases);
         Set<List<String>> sessionPools =
                 IntStream.range(0, pools.size())
                         .filter(row -> value(pools, row, "pool_mode").equals("session"))
-                        .mapToObj(row -> pool(pools, row))
+                        .mapToObj(row -> poolKey(pools, row))
                         .collect(Collectors.toSet());
         return names.stream()
                         .map(found::get)
@@ -131,11 +131,11 @@ final class ConsoleAnswers {
                         .allMatch(
                                 row ->
                                         isReplication(servers, row)
-                                                || sessionPools.contains(pool(servers, row)));
+                                                || sessionPools.contains(poolKey(servers, row)));
     }
 
     /** Returns the key of a row's pool, which consists of its database and user. */
-    private static List<String> pool(Rows rows, int row) {
+    private static List<String> poolKey(Rows rows, int row) {
         return List.of(value(rows, row, "database"), value(rows, row, "user"));
     }
 

@@ -45,7 +45,7 @@ final class PauseConnection {
      * fails if it rejects a pause.
      */
     synchronized CompletableFuture<@Nullable Void> pause(List<String> databases) {
-        giveUp();
+        abandonPause();
         CompletableFuture<@Nullable Void> answer = new CompletableFuture<>();
         inFlight = answer;
         Session open = spent ? null : session;
@@ -54,7 +54,7 @@ final class PauseConnection {
     }
 
     /** Abandons a pause that is still waiting for its response, by closing the connection. */
-    synchronized void giveUp() {
+    synchronized void abandonPause() {
         if (inFlight != null && !inFlight.isDone()) {
             drop();
         }
@@ -65,14 +65,14 @@ final class PauseConnection {
      * Returns whether the latest pause has been acknowledged and not abandoned since. Meaningful
      * only for a pause of a single database.
      */
-    synchronized boolean quiet() {
+    synchronized boolean pauseAcknowledged() {
         return inFlight != null && inFlight.isDone() && !inFlight.isCompletedExceptionally();
     }
 
     /**
      * Opens the connection in the background if there is none, or checks that it still responds.
      */
-    synchronized void warm() {
+    synchronized void keepConnected() {
         boolean busy = inFlight != null && !inFlight.isDone();
         if (!busy && !dialing) {
             dialing = true;
@@ -81,7 +81,7 @@ final class PauseConnection {
     }
 
     /** Disconnects from the console. The next pause reconnects. */
-    synchronized void leave() {
+    synchronized void disconnect() {
         drop();
     }
 
@@ -103,7 +103,7 @@ final class PauseConnection {
             answer.complete(null);
         } catch (NodeException e) {
             if (databases.size() > 1) {
-                spend();
+                retire();
             }
             if (ConsoleAnswers.alreadyPaused(e)) {
                 answer.complete(null);
@@ -133,7 +133,7 @@ final class PauseConnection {
      * one. This connection is not closed yet, because PgBouncer would discard the commands that it
      * has not read.
      */
-    private synchronized void spend() {
+    private synchronized void retire() {
         spent = true;
     }
 

@@ -97,8 +97,8 @@ public final class PgBouncerConsole implements Console {
     }
 
     @Override
-    public boolean heldAsAWhole() throws ConsoleFailure {
-        return ConsoleAnswers.held(query("SHOW STATE"));
+    public boolean isGloballyPaused() throws ConsoleFailure {
+        return ConsoleAnswers.globallyPaused(query("SHOW STATE"));
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class PgBouncerConsole implements Console {
                 throw failure(e);
             }
         }
-        pauseConnection(database).giveUp();
+        pauseConnection(database).abandonPause();
     }
 
     @Override
@@ -142,9 +142,10 @@ public final class PgBouncerConsole implements Console {
     }
 
     @Override
-    public boolean quiet(List<String> databases) {
+    public boolean isDrained(List<String> databases) {
         List<PauseConnection> own = databases.stream().map(this::pauseConnection).toList();
-        if (assigned.size() <= PAUSE_CONNECTIONS && own.stream().allMatch(PauseConnection::quiet)) {
+        if (assigned.size() <= PAUSE_CONNECTIONS
+                && own.stream().allMatch(PauseConnection::pauseAcknowledged)) {
             return true;
         }
         try {
@@ -152,7 +153,7 @@ public final class PgBouncerConsole implements Console {
             Rows paused = one.query("SHOW DATABASES", STATEMENT);
             Rows pools = one.query("SHOW POOLS", STATEMENT);
             Rows servers = one.query("SHOW SERVERS", STATEMENT);
-            return ConsoleAnswers.quiet(databases, paused, pools, servers);
+            return ConsoleAnswers.pausedAndDrained(databases, paused, pools, servers);
         } catch (NodeException e) {
             LOG.debugf("cannot check for running transactions console=%s reason=%s", address, e);
             return false;
@@ -164,7 +165,8 @@ public final class PgBouncerConsole implements Console {
      * added that command, it closes all connections of the database.
      */
     @Override
-    public void cut(String database, List<ServerConnection> servers) throws ConsoleFailure {
+    public void killConnections(String database, List<ServerConnection> servers)
+            throws ConsoleFailure {
         Rows clients = query("SHOW CLIENTS");
         if (!clients.columns().contains("id")) {
             query("KILL " + ConsoleAnswers.quoted(database));
@@ -192,11 +194,14 @@ public final class PgBouncerConsole implements Console {
     }
 
     @Override
-    public void warm(List<String> databases) {
-        databases.stream().map(this::pauseConnection).distinct().forEach(PauseConnection::warm);
+    public void keepConnected(List<String> databases) {
+        databases.stream()
+                .map(this::pauseConnection)
+                .distinct()
+                .forEach(PauseConnection::keepConnected);
         Session kept = session;
         if (kept != null && pinging.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("ping " + address).start(() -> leaveIfEnding(kept));
+            Thread.ofVirtual().name("ping " + address).start(() -> closeIfShuttingDown(kept));
         }
     }
 
@@ -204,7 +209,7 @@ public final class PgBouncerConsole implements Console {
      * Closes the console session if PgBouncer is shutting down. The next use of the console is then
      * refused, which also closes the pause connections.
      */
-    private void leaveIfEnding(Session kept) {
+    private void closeIfShuttingDown(Session kept) {
         try {
             if (dialer.refused()) {
                 LOG.infof(
@@ -245,7 +250,7 @@ public final class PgBouncerConsole implements Console {
             return open;
         }
         Session fresh = dialed();
-        requireOrders(fresh);
+        requireAdminRights(fresh);
         fresh.onClosed(onLost);
         session = fresh;
         String version = String.valueOf(fresh.query("SHOW VERSION", STATEMENT).single());
@@ -268,13 +273,13 @@ public final class PgBouncerConsole implements Console {
      * waiting for it. The test resumes the console database, which has no effect because that is
      * never paused.
      */
-    private void requireOrders(Session fresh) throws NodeException {
+    private void requireAdminRights(Session fresh) throws NodeException {
         try {
             fresh.query("RESUME pgbouncer", STATEMENT);
         } catch (NodeException e) {
             if (!ConsoleAnswers.notPaused(e)) {
                 fresh.close();
-                throw ConsoleAnswers.looksOnly(e)
+                throw ConsoleAnswers.isAdminAccessDenied(e)
                         ? new NodeException(
                                 NodeException.Kind.REJECTED,
                                 e.sqlState(),
@@ -291,7 +296,7 @@ public final class PgBouncerConsole implements Console {
             return dialer.dial();
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.REFUSED) {
-                pauseConnections.forEach(PauseConnection::leave);
+                pauseConnections.forEach(PauseConnection::disconnect);
             }
             throw e;
         }

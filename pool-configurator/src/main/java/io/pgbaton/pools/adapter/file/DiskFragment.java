@@ -57,7 +57,7 @@ public final class DiskFragment implements FragmentFile {
     public synchronized boolean replace(Fragment fragment) throws IOException {
         write(fragment.text());
         try (FragmentLock held = FragmentLock.take(file)) {
-            if (fragment.isBelow(read())) {
+            if (fragment.isOlderThan(read())) {
                 return false;
             }
             Files.move(
@@ -72,7 +72,7 @@ public final class DiskFragment implements FragmentFile {
     }
 
     @Override
-    public void harden() throws IOException {
+    public void syncDirectory() throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {
             try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
@@ -102,7 +102,7 @@ public final class DiskFragment implements FragmentFile {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
-            adopt();
+            copyOwnerAndMode();
             channel.force(true);
         } catch (IOException e) {
             throw explained("write", e);
@@ -112,7 +112,7 @@ public final class DiskFragment implements FragmentFile {
     /**
      * Gives the temporary file the mode and, if permitted, the owner of the file that it replaces.
      */
-    private void adopt() throws IOException {
+    private void copyOwnerAndMode() throws IOException {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
         if (view == null) {

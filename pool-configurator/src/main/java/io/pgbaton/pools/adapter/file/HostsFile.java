@@ -99,7 +99,7 @@ public record HostsFile(Path file, Path system) {
         }
         text(system)
                 .lines()
-                .map(line -> without(entries, line))
+                .map(line -> withoutManagedNames(entries, line))
                 .forEach(line -> text.append(line).append('\n'));
         return text.toString();
     }
@@ -108,7 +108,7 @@ public record HostsFile(Path file, Path system) {
      * Returns a line of the system's hosts file without the names that pgbaton manages, because
      * resolvers merge all lines for a name.
      */
-    private static String without(Collection<HostEntry> entries, String line) {
+    private static String withoutManagedNames(Collection<HostEntry> entries, String line) {
         List<String> words = Arrays.asList(line.replaceFirst("#.*", "").strip().split("\\s+"));
         List<String> kept =
                 words.stream()

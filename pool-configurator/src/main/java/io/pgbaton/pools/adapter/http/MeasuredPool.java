@@ -45,22 +45,22 @@ public final class MeasuredPool implements PoolMeter {
     }
 
     @Override
-    public void applied(Duration took) {
+    public void recordApplied(Duration took) {
         turns.record(took);
     }
 
     @Override
-    public void paused(Duration took) {
+    public void recordPaused(Duration took) {
         pauses.record(took);
     }
 
     @Override
-    public void failed() {
+    public void recordFailure() {
         failures.increment();
     }
 
     @Override
-    public void drifted() {
+    public void recordDrift() {
         drifts.increment();
     }
 }

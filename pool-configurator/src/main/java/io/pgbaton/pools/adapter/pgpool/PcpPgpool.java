@@ -3,7 +3,7 @@ package io.pgbaton.pools.adapter.pgpool;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Node;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
-import io.pgbaton.connect.pcp.Departure;
+import io.pgbaton.connect.pcp.DetachInfo;
 import io.pgbaton.connect.pcp.KnownBackends;
 import io.pgbaton.connect.pcp.Pcp;
 import io.pgbaton.connect.pcp.PcpFailure;
@@ -75,8 +75,8 @@ public final class PcpPgpool implements Pgpool {
     }
 
     @Override
-    public Optional<Boolean> identifies(Target target) {
-        return sessions.identifies(target);
+    public Optional<Boolean> verifyPrimary(Target target) {
+        return sessions.verifyPrimary(target);
     }
 
     @Override
@@ -89,11 +89,11 @@ public final class PcpPgpool implements Pgpool {
                         pcp, advice);
             }
         }
-        Optional<String> obstacle = settings.obstacle();
+        Optional<String> obstacle = settings.unmanageableReason();
         if (obstacle.isPresent()) {
             throw new ConsoleFailure(pcp + " cannot be managed: " + obstacle.get(), null);
         }
-        rash = settings.rash();
+        rash = settings.detachesWithoutHealthCheck();
         watchdog = settings.watchdog();
         return known(settings);
     }
@@ -103,7 +103,8 @@ public final class PcpPgpool implements Pgpool {
         return ask(
                 talk -> {
                     for (PgpoolBackend backend : known(talk.settings())) {
-                        if (backend.node().equals(target.node()) && talk.leadsTo(backend.id())) {
+                        if (backend.node().equals(target.node())
+                                && talk.usesAsPrimary(backend.id())) {
                             return true;
                         }
                     }
@@ -117,12 +118,12 @@ public final class PcpPgpool implements Pgpool {
     }
 
     @Override
-    public Set<String> takenOut(List<PgpoolBackend> backends, Set<String> well)
+    public Set<String> manuallyDetached(List<PgpoolBackend> backends, Set<String> well)
             throws ConsoleFailure {
-        Map<Integer, Departure> departures =
+        Map<Integer, DetachInfo> departures =
                 ask(
                         talk ->
-                                talk.departures(
+                                talk.detachments(
                                         backends.stream().map(PgpoolBackend::id).toList(), rash));
         return backends.stream()
                 .filter(b -> takenOut(departures.get(b.id()), well.contains(b.node())))
@@ -130,13 +131,13 @@ public final class PcpPgpool implements Pgpool {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean takenOut(@Nullable Departure departure, boolean well) {
-        return departure != null && departure.byPerson(well);
+    private static boolean takenOut(@Nullable DetachInfo departure, boolean well) {
+        return departure != null && departure.isManual(well);
     }
 
     @Override
-    public boolean follows() throws ConsoleFailure {
-        return watchdog && ask(Pcp::follows);
+    public boolean isWatchdogStandby() throws ConsoleFailure {
+        return watchdog && ask(Pcp::isWatchdogStandby);
     }
 
     @Override
@@ -158,10 +159,10 @@ public final class PcpPgpool implements Pgpool {
     }
 
     @Override
-    public void lead(int backend) throws ConsoleFailure {
+    public void setPrimary(int backend) throws ConsoleFailure {
         ask(
                 talk -> {
-                    talk.lead(backend);
+                    talk.setPrimary(backend);
                     return backend;
                 });
     }

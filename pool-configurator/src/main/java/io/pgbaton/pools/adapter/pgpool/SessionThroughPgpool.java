@@ -29,7 +29,7 @@ public final class SessionThroughPgpool {
      * sending it to a standby (pgpool-II manual, "Load Balancing"). A node with no streaming row in
      * {@code pg_stat_replication} has no standbys.
      */
-    private static String where(String identified) {
+    private static String reachedNodeQuery(String identified) {
         return """
             /*NO LOAD BALANCE*/ SELECT pg_is_in_recovery() AS recovering, \
             CASE WHEN NOT pg_is_in_recovery() THEN \
@@ -79,7 +79,7 @@ public final class SessionThroughPgpool {
     }
 
     /** Returns whether the server at the target's address is the primary; empty if unknown. */
-    Optional<Boolean> identifies(Target target) {
+    Optional<Boolean> verifyPrimary(Target target) {
         try {
             return Optional.of(directly(target).identified());
         } catch (NodeException e) {
@@ -98,7 +98,8 @@ public final class SessionThroughPgpool {
 
     private static ReachedNode ask(Session session, Target target) throws NodeException {
         PrimaryCheck check = target.check();
-        return reached(session.query(where(check == null ? "true" : check.sql()), STATEMENT));
+        return reached(
+                session.query(reachedNodeQuery(check == null ? "true" : check.sql()), STATEMENT));
     }
 
     private Session open() throws ConsoleFailure {

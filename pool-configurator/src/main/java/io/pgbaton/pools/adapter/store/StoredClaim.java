@@ -44,7 +44,7 @@ public final class StoredClaim implements PoolClaim {
      * configurator may hold the claim.
      */
     @Override
-    public boolean mine(Epoch epoch) {
+    public boolean tryClaim(Epoch epoch) {
         try {
             Optional<Versioned<ClaimedPool>> found = store.get(key);
             if (found.isPresent() && taken(found.get(), epoch)) {

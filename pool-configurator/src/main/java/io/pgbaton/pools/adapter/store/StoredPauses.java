@@ -36,7 +36,7 @@ public final class StoredPauses implements PauseRecord {
     }
 
     @Override
-    public void paused(Epoch epoch) {
+    public void recordPaused(Epoch epoch) {
         PausedPool next = new PausedPool(epoch, instance, Instant.now());
         while (true) {
             OptionalLong written = store.commit(null, List.of(new Change<>(key, known, next, 0)));

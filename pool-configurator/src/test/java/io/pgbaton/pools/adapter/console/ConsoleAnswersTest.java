@@ -53,9 +53,13 @@ class ConsoleAnswersTest {
         Rows servers = new Rows(List.of("database", "user"), List.of(List.of(served, "app")));
 
         // When, Then
-        assertThat(ConsoleAnswers.quiet(List.of("orders", "stock"), databases, POOLS, servers))
+        assertThat(
+                        ConsoleAnswers.pausedAndDrained(
+                                List.of("orders", "stock"), databases, POOLS, servers))
                 .isEqualTo(quiet);
-        assertThat(ConsoleAnswers.quiet(List.of("orders", "missing"), databases, POOLS, servers))
+        assertThat(
+                        ConsoleAnswers.pausedAndDrained(
+                                List.of("orders", "missing"), databases, POOLS, servers))
                 .isFalse();
     }
 
@@ -81,7 +85,7 @@ class ConsoleAnswersTest {
                                 List.of("orders", user, replication)));
 
         // When, Then
-        assertThat(ConsoleAnswers.quiet(List.of("orders"), databases, POOLS, servers))
+        assertThat(ConsoleAnswers.pausedAndDrained(List.of("orders"), databases, POOLS, servers))
                 .isEqualTo(quiet);
     }
 

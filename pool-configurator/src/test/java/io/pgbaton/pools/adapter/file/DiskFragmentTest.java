@@ -28,7 +28,7 @@ class DiskFragmentTest {
         disk.replace(fragment(1));
         // When
         disk.replace(fragment(2));
-        disk.harden();
+        disk.syncDirectory();
         // Then
         assertThat(disk.read()).isEqualTo(fragment(2).text());
         try (Stream<Path> files = Files.list(folder)) {

@@ -1,0 +1,161 @@
+package io.pgbaton.cli.keys;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cli.Author;
+import io.pgbaton.cli.CommandException;
+import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.RestoredKeysFlag;
+import io.pgbaton.cluster.store.Store;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code pgbaton keys restore}. */
+@Command(
+        name = "restore",
+        header = "Restore pgbaton's etcd keys from a saved file.",
+        description = {
+            "",
+            "The nodes' state may have changed since the file was saved. Failover therefore stays disabled until"
+                    + " you confirm, for each cluster, that the state recorded on its nodes applies:"
+                    + " pgbaton apply -f FILE --recover CLUSTER."
+        },
+        footer = {
+            "# Restore the saved keys into an empty etcd",
+            "pgbaton keys restore pgbaton-keys.json"
+        })
+final class KeysRestoreCommand implements Callable<Integer> {
+
+    /**
+     * The number of keys per transaction. By default, etcd allows at most 128 operations in one.
+     */
+    private static final int AT_ONCE = 100;
+
+    private final Pgbaton top;
+
+    @Parameters(paramLabel = "FILE", description = "A file written by pgbaton keys save.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--overwrite",
+            description =
+                    "Replace keys that already exist in etcd, even newer ones. Without this option, nothing is restored if any exist.")
+    private boolean overwrite;
+
+    @Mixin private final Author author = new Author();
+
+    KeysRestoreCommand(Pgbaton top) {
+        this.top = top;
+    }
+
+    @Override
+    public Integer call() {
+        SavedKeys keys = SavedKeys.read(file);
+        TreeSet<String> clusters = clusters(keys);
+        try (Store store = top.store()) {
+            Map<String, Long> there = new TreeMap<>();
+            store.list(Key.ROOT)
+                    .entries()
+                    .forEach(entry -> there.put(entry.path(), entry.modRevision()));
+            refuseToOverwrite(keys, there);
+            write(store, changes(keys, clusters, there));
+        }
+        if (top.json()) {
+            top.printJson(Map.of("keys", keys.values().size(), "clusters", clusters));
+            return 0;
+        }
+        top.out().println(keys.values().size() + " keys restored, as saved at " + keys.saved());
+        clusters.forEach(
+                cluster ->
+                        top.out()
+                                .println(
+                                        "failover is disabled for "
+                                                + cluster
+                                                + " until you run: pgbaton apply -f FILE --recover "
+                                                + cluster));
+        return 0;
+    }
+
+    /**
+     * Returns the saved clusters whose failovers depend on the restored keys. Patroni clusters are
+     * excluded, because Patroni's own keys are authoritative.
+     */
+    private static TreeSet<String> clusters(SavedKeys keys) {
+        TreeSet<String> clusters = new TreeSet<>();
+        for (String path : keys.values().keySet()) {
+            if (path.startsWith(Key.clustersPrefix())) {
+                String cluster = path.substring(Key.clustersPrefix().length()).split("/", 2)[0];
+                if (keys.values().containsKey(Key.topology(cluster).path())
+                        && !keys.values().containsKey(Key.members(cluster).path())) {
+                    clusters.add(cluster);
+                }
+            }
+        }
+        return clusters;
+    }
+
+    private void refuseToOverwrite(SavedKeys keys, Map<String, Long> there) {
+        List<String> taken = keys.values().keySet().stream().filter(there::containsKey).toList();
+        if (!overwrite && !taken.isEmpty()) {
+            throw new CommandException(
+                    "etcd already has "
+                            + taken.size()
+                            + " of these keys, and they may be newer; nothing was changed; to replace"
+                            + " them all, use --overwrite\n  "
+                            + String.join("\n  ", taken.subList(0, Math.min(5, taken.size()))));
+        }
+    }
+
+    /**
+     * Returns the changes to write. The {@code put-back} flags come first, so that any reader of
+     * the restored keys knows that they may be outdated.
+     */
+    private List<Change<?>> changes(
+            SavedKeys keys, TreeSet<String> clusters, Map<String, Long> there) {
+        Instant now = top.external().clock().instant();
+        List<Change<?>> changes = new ArrayList<>();
+        for (String cluster : clusters) {
+            Key<RestoredKeysFlag> key = Key.putBack(cluster);
+            changes.add(change(key, new RestoredKeysFlag(author.name(), now, keys.saved()), there));
+            Long decided = there.get(Key.decider(cluster).path());
+            if (decided != null) {
+                // The decider acts on state that it read earlier. Deleting its key starts a new
+                // term.
+                changes.add(new Change<>(Key.decider(cluster), decided, null, 0));
+            }
+        }
+        keys.values()
+                .forEach(
+                        (path, value) ->
+                                changes.add(change(new Key<>(path, JsonNode.class), value, there)));
+        return changes;
+    }
+
+    private static <T> Change<T> change(Key<T> key, T value, Map<String, Long> there) {
+        return new Change<>(key, there.getOrDefault(key.path(), 0L), value, 0);
+    }
+
+    private static void write(Store store, List<Change<?>> changes) {
+        for (int from = 0; from < changes.size(); from += AT_ONCE) {
+            int to = Math.min(from + AT_ONCE, changes.size());
+            if (ConfirmedWrite.commit(store, changes.subList(from, to)).isEmpty()) {
+                throw new CommandException(
+                        "these keys were changed concurrently; "
+                                + (from == 0 ? "nothing was restored" : from + " were restored")
+                                + "; run the command again with --overwrite");
+            }
+        }
+    }
+}

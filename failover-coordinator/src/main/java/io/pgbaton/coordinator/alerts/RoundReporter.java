@@ -1,0 +1,91 @@
+package io.pgbaton.coordinator.alerts;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Lease;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.finding.Forecast;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.alerts.AlertClock;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * Publishes the results of each decider round, whatever action follows: the verdict, the suspicion
+ * that pauses the pools, the problems that an operator should fix, and the outlook for the next
+ * failure.
+ */
+public final class RoundReporter implements AutoCloseable {
+
+    private final VerdictPublisher publisher;
+    private final VerdictRecorder recorder;
+    private final SuspicionWriter suspicion;
+    private final FindingsWatch findings;
+    private final FailureForecastWriter outlook;
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    public RoundReporter(
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore book,
+            Lease lease,
+            LongSupplier nanos) {
+        this.publisher = new VerdictPublisher(context);
+        this.recorder = new VerdictRecorder(context, book, nanos);
+        this.suspicion = new SuspicionWriter(context, book.copyForOtherThread(), lease);
+        this.findings = new FindingsWatch(decider, context, book, AlertClock.of(nanos));
+        this.outlook = new FailureForecastWriter(context, book, findings::parts, nanos);
+    }
+
+    /** Publishes and stores a verdict on the primary, and updates the suspicion. */
+    public void publishVerdict(Topology topology, Judgement judgement) {
+        publisher.tell(topology, judgement);
+        suspicion.update(topology, judgement.refusing());
+        recorder.update(topology, judgement);
+    }
+
+    /**
+     * Raises alerts for differences between the cluster's state and the cluster file.
+     *
+     * @param following the standbys that stream from the primary
+     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     *     alert covers them
+     */
+    public void alertOnFindings(
+            Topology topology,
+            Judgement judgement,
+            Evidence evidence,
+            Set<String> following,
+            Set<String> toldElsewhere) {
+        findings.check(topology, judgement, evidence, following, toldElsewhere);
+    }
+
+    /**
+     * Updates the outlook for the next failure. Call this method only while the primary is healthy.
+     *
+     * @param following the standbys whose failure is evaluated
+     * @param successions returns the nodes that could replace the primary, given some evidence
+     */
+    public void updateOutlook(
+            Topology topology,
+            Evidence evidence,
+            Set<String> following,
+            Function<Evidence, Forecast.Succession> successions) {
+        outlook.refresh(topology, evidence, following, successions);
+    }
+
+    /** Clears the suspicion of the primary after an epoch has been sealed. */
+    public void clearSuspicion() {
+        suspicion.clear();
+    }
+
+    @Override
+    public void close() {
+        suspicion.close();
+    }
+}

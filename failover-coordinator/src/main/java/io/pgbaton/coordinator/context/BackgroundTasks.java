@@ -1,0 +1,53 @@
+package io.pgbaton.coordinator.context;
+
+import io.pgbaton.coordinator.domain.Timers;
+import java.time.Duration;
+import org.jboss.logging.Logger;
+
+/**
+ * Runs maintenance tasks on background threads, so that failure detection never waits for them.
+ * Thread-safe.
+ */
+public final class BackgroundTasks implements AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(BackgroundTasks.class);
+
+    private final Timers since = new Timers(System::nanoTime);
+    private volatile boolean closed;
+
+    /**
+     * Starts a task in the background, unless it is already running or has just finished.
+     *
+     * @param again the minimum time between the end of one run and the start of the next
+     */
+    public void runInBackground(String what, Duration again, Runnable work) {
+        if (closed || !since.claimIfDue(what, Timers.FOREVER)) {
+            return;
+        }
+        Thread.ofVirtual()
+                .name("maintenance-" + what)
+                .start(
+                        () -> {
+                            try {
+                                work.run();
+                            } catch (RuntimeException e) {
+                                LOG.debugf(
+                                        "maintenance task failed task=%s cause=%s",
+                                        what, e.getMessage());
+                            } finally {
+                                since.postpone(what, again);
+                            }
+                        });
+    }
+
+    /**
+     * Returns whether running tasks should continue, which is the case until this object is closed.
+     */
+    public boolean shouldContinue() {
+        return !closed;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+    }
+}

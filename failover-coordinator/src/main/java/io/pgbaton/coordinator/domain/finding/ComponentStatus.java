@@ -1,0 +1,52 @@
+package io.pgbaton.coordinator.domain.finding;
+
+import io.pgbaton.events.PoolObserved;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of pgbaton's own components and of the services that they depend on.
+ *
+ * @param monitors the address of a registered health-monitor for each vantage
+ * @param coordinators the number of registered failover-coordinators
+ * @param storeMembers the number of etcd members that this coordinator knows
+ * @param storeMissing the etcd members that do not respond
+ * @param storeFilling the etcd members that have used most of their space quota
+ * @param storeLearners the etcd members that have no vote
+ * @param poolsWithoutConfigurator the pools that once had a pool-configurator and have no running
+ *     one
+ * @param gatewayMissing whether alert receivers are declared but no gateway is running to notify
+ *     them
+ * @param kafkaTrouble why events do not reach Kafka although they should; null if they do
+ * @param poolsDown for each pool that no vantage can reach, the reason
+ * @param poolsShut for each pool through which new logins fail, the result of those logins
+ * @param poolsPaused for each pool, the paused databases
+ */
+public record ComponentStatus(
+        Map<String, String> monitors,
+        int coordinators,
+        int storeMembers,
+        Collection<String> storeMissing,
+        Set<String> storeFilling,
+        Set<String> storeLearners,
+        Set<String> poolsWithoutConfigurator,
+        boolean gatewayMissing,
+        @Nullable String kafkaTrouble,
+        Map<String, String> poolsDown,
+        Map<String, PoolObserved.Logins> poolsShut,
+        Map<String, List<String>> poolsPaused) {
+
+    /** The value to use when nothing is known about the components. */
+    public static final ComponentStatus UNKNOWN =
+            new ComponentStatus(
+                    Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null, Map.of(),
+                    Map.of(), Map.of());
+
+    /** Returns the number of etcd members that count toward the quorum. */
+    int etcdVoters() {
+        return storeMembers - storeLearners.size();
+    }
+}

@@ -1,0 +1,169 @@
+package io.pgbaton.coordinator.kubernetes;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.context.NodePods;
+import io.pgbaton.coordinator.context.NodePods.Labels;
+import io.pgbaton.coordinator.domain.AgedObservation;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.events.AlertOpened;
+import io.pgbaton.events.NodeObserved;
+import io.pgbaton.operations.alerts.AlertBoard;
+import io.pgbaton.operations.status.ClusterStatus.NodeLine;
+import io.pgbaton.operations.status.NodeLines;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the labels of a cluster's pods up to date during one term of a decider, so that Services
+ * route clients to the right pods. Runs on its own thread, so that a slow API server does not delay
+ * a failover.
+ */
+public final class PodLabeler implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(PodLabeler.class);
+    private static final Duration EVERY = Duration.ofMillis(250);
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final String ALERT = "doors-not-kept";
+
+    private final DeciderContext decider;
+    private final NodePods pods;
+    private final AlertBoard alerts;
+    private final PodLabels labels = new PodLabels(System::nanoTime);
+    private final Timers since = new Timers(System::nanoTime);
+    private final PoolEndpoints pools;
+    private final SharedHosts sharedHosts = new SharedHosts();
+    private final Thread thread;
+    private volatile boolean closed;
+
+    /** Starts the thread that updates the labels. */
+    public PodLabeler(DeciderContext decider, NodePods pods, AlertBoard alerts) {
+        this.decider = decider;
+        this.pods = pods;
+        this.alerts = alerts;
+        this.pools =
+                new PoolEndpoints(decider.store(), decider.pools(), pods.pools(), System::nanoTime);
+        this.thread = Thread.ofVirtual().name("doors-" + decider.cluster()).start(this::run);
+    }
+
+    private void run() {
+        while (!closed) {
+            try {
+                decider.view().ifPresent(this::look);
+            } catch (RuntimeException e) {
+                LOG.warnf(e, "failed to update pod labels cluster=%s", decider.cluster());
+                tell(e.toString());
+            }
+            LockSupport.parkNanos(EVERY.toNanos());
+        }
+        decider.pools().setOutOfService(Set.of());
+    }
+
+    private void look(ClusterView view) {
+        ClusterSpec spec = view.spec();
+        Topology topology = value(view.topology());
+        if (spec == null || topology == null) {
+            return;
+        }
+        Journal journal = value(view.journal());
+        boolean moving = journal != null && journal.blocksClients(topology);
+        String trouble = null;
+        for (NodeLine node : NodeLines.of(seen(), spec, topology, journal, now())) {
+            try {
+                label(node, moving);
+            } catch (IOException e) {
+                trouble = String.valueOf(e.getMessage());
+            }
+        }
+        try {
+            pools.reconcile(spec, topology.epoch());
+            warnOfSharedHosts(spec);
+        } catch (IOException e) {
+            trouble = String.valueOf(e.getMessage());
+        }
+        tell(trouble);
+    }
+
+    private void warnOfSharedHosts(ClusterSpec spec) throws IOException {
+        Map<String, String> hosts = new HashMap<>();
+        for (ClusterSpec.Node node : spec.nodes()) {
+            pods.host(node.name()).ifPresent(host -> hosts.put(node.name(), host));
+        }
+        sharedHosts
+                .newlyShared(hosts)
+                .forEach(
+                        (host, nodes) ->
+                                LOG.warnf(
+                                        "several PostgreSQL pods run on one Kubernetes node and would fail together host=%s nodes=%s",
+                                        host, nodes));
+    }
+
+    private void label(NodeLine node, boolean moving) throws IOException {
+        Optional<Labels> has = pods.labels(node.node());
+        if (has.isEmpty()) {
+            return;
+        }
+        Labels wanted = labels.of(node, moving, has.get());
+        if (!wanted.equals(has.get())) {
+            pods.setLabels(node.node(), wanted);
+            LOG.infof(
+                    "pod labels updated node=%s role=%s reads=%s why=%s",
+                    node.node(), wanted.role(), wanted.reads(), node.noReads());
+        }
+    }
+
+    private void tell(@Nullable String trouble) {
+        if (trouble == null) {
+            since.track(ALERT, null);
+            alerts.clear(decider.cluster(), ALERT, now());
+        } else if (since.track(ALERT, true).compareTo(PATIENCE) > 0) {
+            alerts.open(
+                    new AlertOpened(
+                            decider.cluster(),
+                            decider.cluster(),
+                            ALERT,
+                            Severity.WARNING.label(),
+                            "The labels of the pods cannot be updated, so Services may route to the"
+                                    + " wrong node or to a failed pool: "
+                                    + trouble,
+                            Alert.PAGE + "#" + ALERT,
+                            now()));
+        }
+    }
+
+    private List<NodeObserved> seen() {
+        return decider.evidence().snapshot().byNode().values().stream()
+                .flatMap(vantages -> vantages.values().stream())
+                .map(AgedObservation::seen)
+                .toList();
+    }
+
+    private Instant now() {
+        return decider.clock().instant();
+    }
+
+    private static <T> @Nullable T value(@Nullable Versioned<T> versioned) {
+        return versioned == null ? null : versioned.value();
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        thread.interrupt();
+    }
+}

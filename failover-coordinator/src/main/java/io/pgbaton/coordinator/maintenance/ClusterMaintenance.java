@@ -1,0 +1,73 @@
+package io.pgbaton.coordinator.maintenance;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.util.Set;
+
+/**
+ * Routine maintenance of a cluster: finds problems with its nodes, and repairs them, mostly outside
+ * the decider's thread.
+ */
+public final class ClusterMaintenance implements AutoCloseable {
+
+    private final DeciderContext decider;
+    private final JournalStore book;
+    private final StreamingMaintenance maintenance;
+    private final RejoinRestarts restarts;
+
+    public ClusterMaintenance(
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore book,
+            ReadinessWatch readiness) {
+        this.decider = decider;
+        this.book = book;
+        this.maintenance = new StreamingMaintenance(decider, context, readiness);
+        this.restarts = new RejoinRestarts(context);
+    }
+
+    /**
+     * Runs the maintenance while the primary is serving clients.
+     *
+     * @param moved whether a failover or switchover has just ended; if so, only restarts of nodes
+     *     are handled, so that clients have priority
+     */
+    public void maintainWhileServing(Topology topology, Evidence evidence, boolean moved) {
+        if (!moved) {
+            repairStandbysAndRule(topology, evidence);
+        }
+        restarts.restartNodesThatMustRejoin(topology, evidence, maintenance.diverged());
+    }
+
+    /** Repoints standbys that do not follow the primary, and keeps the quorum rule up to date. */
+    public void repairStandbysAndRule(Topology topology, Evidence evidence) {
+        maintenance.maintain(book, topology, evidence);
+    }
+
+    /** Fences every node other than the primary that accepts writes, whatever the verdict. */
+    public void fenceStrayPrimaries(Topology topology, Evidence evidence) {
+        maintenance.fenceStrayPrimaries(book, topology, evidence);
+    }
+
+    /** Restarts nodes that must rejoin as standbys before an open journal's epoch can be sealed. */
+    public void restartNodesForSeal(Journal open, Topology sealed) {
+        restarts.restartVotersForSeal(open, sealed, book.epochs(), decider.evidence().snapshot());
+    }
+
+    /**
+     * Returns the standbys that do not stream, and either have an alert of their own or need none.
+     */
+    public Set<String> exemptFromAlert(Topology topology, Evidence evidence) {
+        return maintenance.exemptFromAlert(topology, evidence);
+    }
+
+    @Override
+    public void close() {
+        maintenance.close();
+    }
+}

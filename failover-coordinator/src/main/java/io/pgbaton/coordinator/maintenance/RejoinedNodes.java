@@ -1,0 +1,103 @@
+package io.pgbaton.coordinator.maintenance;
+
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.events.NodeRejoined;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles nodes that begin to follow the sealed primary. Such a node has not diverged, so it is
+ * removed from the record of nodes to re-clone (I13). The record of its rejoin that {@code pgbaton
+ * node prepare} left in etcd is published as an event, once.
+ */
+final class RejoinedNodes {
+
+    private static final Logger LOG = Logger.getLogger(RejoinedNodes.class);
+
+    private final Store store;
+    private final RecoveryContext context;
+    private Set<String> known = Set.of();
+    private volatile boolean untold;
+
+    RejoinedNodes(Store store, RecoveryContext context) {
+        this.store = store;
+        this.context = context;
+    }
+
+    /**
+     * Checks for newly rejoined nodes, while the primary of a sealed epoch is healthy.
+     *
+     * @param following the standbys that currently stream through this epoch's slots
+     */
+    void checkForRejoins(JournalStore book, Topology topology, Set<String> following) {
+        Set<String> onTheLine = new TreeSet<>(following);
+        onTheLine.add(topology.primary());
+        Set<String> arrived = new TreeSet<>(onTheLine);
+        if (!untold) {
+            arrived.removeAll(known);
+        }
+        known = onTheLine;
+        if (arrived.isEmpty()) {
+            return;
+        }
+        untold = false;
+        arrived.forEach(book::removeFromRecloneLists);
+        Thread.ofVirtual().name("rejoined-nodes").start(() -> tell(arrived));
+    }
+
+    private void tell(Set<String> arrived) {
+        try {
+            for (Store.RawEntry entry :
+                    store.list(Key.rejoinsPrefix(context.spec().name())).entries()) {
+                Versioned<Rejoin> rejoin = store.read(entry, Rejoin.class);
+                if (!rejoin.value().told() && arrived.contains(rejoin.value().node())) {
+                    tell(rejoin);
+                }
+            }
+        } catch (StoreUnavailable e) {
+            LOG.debugf("failed to publish rejoined nodes, will retry cause=%s", e.getMessage());
+            untold = true;
+        }
+    }
+
+    private void tell(Versioned<Rejoin> known) {
+        String cluster = context.spec().name();
+        Rejoin rejoin = known.value();
+        Key<Rejoin> key = Key.rejoin(cluster, rejoin.epoch(), rejoin.node());
+        LOG.infof(
+                "rejoined node=%s epoch=%s how=%s lost=%s",
+                rejoin.node(), rejoin.epoch(), rejoin.how(), rejoin.lost());
+        context.events()
+                .publish(
+                        new NodeRejoined(
+                                cluster,
+                                rejoin.node(),
+                                rejoin.epoch().number(),
+                                rejoin.how().label(),
+                                context.clock().instant(),
+                                lost(rejoin.lost())));
+        store.commit(null, List.of(Change.replace(key, known, rejoin.asTold())));
+    }
+
+    private static NodeRejoined.@Nullable Lost lost(Rejoin.@Nullable Lost lost) {
+        return lost == null
+                ? null
+                : new NodeRejoined.Lost(
+                        lost.timeline(),
+                        lost.from().toString(),
+                        lost.to().toString(),
+                        lost.discardedBytes(),
+                        lost.transactions());
+    }
+}

@@ -1,0 +1,65 @@
+package io.pgbaton.coordinator.maintenance;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.recovery.NodeRestart;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Tracks the node restarts that this decider has started. Each runs on its own thread, so the
+ * decider's thread never waits for one.
+ */
+final class RestartRuns {
+
+    private static final Logger LOG = Logger.getLogger(RestartRuns.class);
+
+    private final Map<String, Run> runs = new ConcurrentHashMap<>();
+
+    /**
+     * A restart that has ended.
+     *
+     * @param trouble the reason for its failure, or empty if it succeeded
+     */
+    record Ended(long nanos, Optional<String> trouble) {
+
+        /** Returns the time since the restart ended. */
+        Duration timeSinceEnd() {
+            return Duration.ofNanos(System.nanoTime() - nanos);
+        }
+    }
+
+    private static final class Run {
+        private volatile Optional<Ended> ended = Optional.empty();
+    }
+
+    /**
+     * Returns the result of a node's restart, or empty while it is running. Starts the restart if
+     * none has been started.
+     */
+    Optional<Ended> startOrPoll(NodeRestart restart, ClusterSpec.Node node) {
+        return runs.computeIfAbsent(node.name(), name -> start(restart, node)).ended;
+    }
+
+    /** Forgets a node's restart, so that the next call of {@link #startOrPoll} starts a new one. */
+    void forget(String node) {
+        runs.remove(node);
+    }
+
+    private static Run start(NodeRestart restart, ClusterSpec.Node node) {
+        Run run = new Run();
+        Thread.ofVirtual()
+                .name("rolling-restart-" + node.name())
+                .start(
+                        () -> {
+                            Optional<String> trouble = restart.run(node);
+                            LOG.infof(
+                                    "restart attempted for a rolling restart node=%s error=%s",
+                                    node.name(), trouble.orElse("none"));
+                            run.ended = Optional.of(new Ended(System.nanoTime(), trouble));
+                        });
+        return run;
+    }
+}

@@ -1,0 +1,334 @@
+package io.pgbaton.coordinator.maintenance;
+
+import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
+import io.pgbaton.cluster.domain.RestartRequest.State;
+import io.pgbaton.cluster.domain.RestartRequest.Step;
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.NextStart;
+import io.pgbaton.coordinator.domain.RestartCheck;
+import io.pgbaton.coordinator.domain.RestartPlan;
+import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out rolling restarts, advancing them in each round. Restarts the standbys one at a time,
+ * each only while all others are in sync. Then requests a switchover, after which the old primary
+ * is restarted as after any switchover ({@link RejoinRestarts}). A node that does not come back
+ * stops the rolling restart. At the start, and again before each node's turn, all remaining nodes
+ * must pass the {@link RestartCheck}.
+ *
+ * <p>Progress is stored in etcd before each action. A successor of the decider continues from
+ * there, and restarts the current standby once more.
+ */
+public final class RollingRestarts {
+
+    private static final Logger LOG = Logger.getLogger(RollingRestarts.class);
+
+    /**
+     * How long a node may take to catch up and become a voter again, in addition to the restart
+     * command's own timeout.
+     */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final RecoveryContext context;
+    private final JournalStore book;
+    private final RestartRuns runs = new RestartRuns();
+    private final Supplier<CompletableFuture<Map<String, NextStart>>> reader;
+
+    /**
+     * The read of the nodes' configuration that is in progress. It is discarded in any round that
+     * does not need it.
+     */
+    private @Nullable CompletableFuture<Map<String, NextStart>> reading;
+
+    private boolean readingWanted;
+
+    public RollingRestarts(RecoveryContext context, JournalStore book) {
+        this(
+                context,
+                book,
+                () ->
+                        new NextStartReader(context.dialer(), context.spec(), context.routes())
+                                .readAll(book.topology().orElseThrow().primary()));
+    }
+
+    RollingRestarts(
+            RecoveryContext context,
+            JournalStore book,
+            Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
+        this.context = context;
+        this.book = book;
+        this.reader = reader;
+    }
+
+    /**
+     * Advances the current rolling restart, if any. Called while no journal is open and the primary
+     * is not judged failed.
+     */
+    public void advance(Topology topology, Judgement judgement, Evidence evidence) {
+        if (!readingWanted) {
+            reading = null;
+        }
+        readingWanted = false;
+        RestartRequest request = book.requests().restart().orElse(null);
+        if (request == null || request.hasEnded()) {
+            return;
+        }
+        RestartPlan plan = new RestartPlan(context.spec(), topology, evidence);
+        if (request.waiting()) {
+            begin(request, judgement, plan);
+            return;
+        }
+        RestartStep stop = request.current().orElseThrow();
+        if (stop.step() == Step.WAITS) {
+            startNodeWhenReady(request, stop, judgement, plan);
+        } else if (stop.moves()) {
+            handlePrimary(request, stop, plan);
+        } else {
+            restarted(request, stop, plan);
+        }
+    }
+
+    private void begin(RestartRequest request, Judgement judgement, RestartPlan plan) {
+        Optional<String> objection = objection(request, judgement, plan);
+        if (objection.isPresent()) {
+            end(request, State.REFUSED, objection.get());
+            return;
+        }
+        List<RestartStep> stops = plan.stops(request.node());
+        if (stops.isEmpty() && !request.dryRun()) {
+            end(request, State.DONE, "no setting is pending a restart");
+            return;
+        }
+        Optional<String> bound =
+                book.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
+        if (bound.isPresent() && stops.stream().anyMatch(RestartStep::moves)) {
+            end(request, State.REFUSED, bound.get());
+            return;
+        }
+        checkRemainingNodes(request, stops, plan)
+                .ifPresent(check -> book.requests().storeResult(planned(request, stops, check)));
+    }
+
+    private static RestartRequest planned(
+            RestartRequest request, List<RestartStep> stops, RestartCheck check) {
+        RestartRequest planned = request.withPlan(stops);
+        return !request.dryRun() || check.unchecked().isEmpty()
+                ? planned
+                : planned.ended(
+                        State.CHECKED,
+                        "the libraries and TLS files of %s were not checked; run grants.sql again to allow that"
+                                .formatted(String.join(", ", check.unchecked())));
+    }
+
+    /**
+     * Checks that the remaining nodes would start again, and ends the request if one would not.
+     *
+     * @return the check once it has passed; empty while the nodes are being read, or if it failed
+     */
+    private Optional<RestartCheck> checkRemainingNodes(
+            RestartRequest request, List<RestartStep> stops, RestartPlan plan) {
+        CompletableFuture<Map<String, NextStart>> read = reading == null ? reader.get() : reading;
+        readingWanted = !read.isDone();
+        reading = read;
+        if (readingWanted) {
+            return Optional.empty();
+        }
+        State failed = request.waiting() ? State.REFUSED : State.STOPPED;
+        if (read.isCompletedExceptionally()) {
+            end(
+                    request,
+                    failed,
+                    "cannot check whether the nodes would start again: "
+                            + read.exceptionNow().getMessage());
+            return Optional.empty();
+        }
+        List<String> left =
+                stops.stream()
+                        .filter(stop -> stop.step() != Step.BACK)
+                        .map(RestartStep::node)
+                        .toList();
+        RestartCheck check = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
+        Optional<String> objection =
+                check.objection()
+                        .or(
+                                () ->
+                                        left.stream()
+                                                .flatMap(
+                                                        node ->
+                                                                plan
+                                                                        .restartObjection(node)
+                                                                        .stream())
+                                                .findFirst());
+        objection.ifPresent(why -> end(request, failed, why));
+        return objection.isPresent() ? Optional.empty() : Optional.of(check);
+    }
+
+    private Optional<String> objection(
+            RestartRequest request, Judgement judgement, RestartPlan plan) {
+        if (request.expired(now())) {
+            return Optional.of("the request expired before a coordinator started it");
+        }
+        String node = request.node();
+        if (node != null && context.spec().node(node).isEmpty()) {
+            return Optional.of(node + " is not in the cluster file");
+        }
+        Optional<String> missing = context.restart().unavailableReason();
+        if (missing.isPresent()) {
+            return missing;
+        }
+        Optional<String> held = book.requests().holdInForce(now()).map(Hold::describe);
+        if (held.isPresent()) {
+            return held;
+        }
+        return unwell(judgement, plan);
+    }
+
+    private static Optional<String> unwell(Judgement judgement, RestartPlan plan) {
+        return judgement.verdict() instanceof Verdict.Healthy
+                ? plan.reasonToWait()
+                : Optional.of(
+                        plan.topology().primary()
+                                + " is "
+                                + judgement.verdict().label()
+                                + ": "
+                                + judgement.reason());
+    }
+
+    /** Starts this node's turn once the primary is healthy and all standbys are in sync. */
+    private void startNodeWhenReady(
+            RestartRequest request, RestartStep stop, Judgement judgement, RestartPlan plan) {
+        if (stop.moves() != stop.node().equals(plan.topology().primary())) {
+            end(request, State.STOPPED, "the primary changed to " + plan.topology().primary());
+            return;
+        }
+        Optional<String> unwell = unwell(judgement, plan);
+        if (unwell.isEmpty()) {
+            // The primary is checked when its switchover is requested.
+            if (stop.moves() || checkRemainingNodes(request, request.stops(), plan).isPresent()) {
+                runs.forget(stop.node());
+                book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
+            }
+        } else if (now().isAfter(lastStep(request).plus(PATIENCE))) {
+            end(request, State.STOPPED, unwell.get());
+        }
+    }
+
+    private static Instant lastStep(RestartRequest request) {
+        return request.stops().stream()
+                .map(RestartStep::since)
+                .filter(Objects::nonNull)
+                .max(Instant::compareTo)
+                .orElse(request.asked());
+    }
+
+    private void restarted(RestartRequest request, RestartStep stop, RestartPlan plan) {
+        if (stop.node().equals(plan.topology().primary())) {
+            end(request, State.STOPPED, "the primary changed to " + stop.node());
+            return;
+        }
+        Optional<RestartRuns.Ended> ended =
+                runs.startOrPoll(context.restart(), context.spec().nodeOrThrow(stop.node()));
+        if (ended.isEmpty()) {
+            return;
+        }
+        if (ended.get().trouble().isPresent()) {
+            end(
+                    request,
+                    State.STOPPED,
+                    stop.node() + " was not restarted: " + ended.get().trouble().get());
+            return;
+        }
+        Evidence since = plan.evidence().since(stop.node(), ended.get().timeSinceEnd());
+        back(request, stop, new RestartPlan(plan.spec(), plan.topology(), since));
+    }
+
+    /**
+     * Handles the primary's turn: requests a switchover, and waits for the old primary to be
+     * restarted, as it is after any switchover.
+     */
+    private void handlePrimary(RestartRequest request, RestartStep stop, RestartPlan plan) {
+        Optional<SwitchoverRequest> last = book.requests().switchover();
+        boolean own = last.filter(s -> s.id().equals(request.id())).isPresent();
+        if (!own && last.filter(s -> !s.hasEnded()).isPresent()) {
+            waitOrStop(request, stop, "another switchover was requested by " + last.get().author());
+        } else if (!own) {
+            String author = request.author() + ", for a restart";
+            checkRemainingNodes(request, request.stops(), plan)
+                    .map(
+                            check ->
+                                    SwitchoverRequest.request(
+                                            request.id(),
+                                            author,
+                                            check.candidate(),
+                                            null,
+                                            false,
+                                            now()))
+                    .ifPresent(book.requests()::storeResult);
+        } else if (!last.get().hasEnded()) {
+            waitOrStop(
+                    request,
+                    stop,
+                    "the switchover away from " + stop.node() + " did not finish in time");
+        } else if (last.get().state() != SwitchoverRequest.State.DONE) {
+            end(
+                    request,
+                    State.STOPPED,
+                    "the switchover away from "
+                            + stop.node()
+                            + " ended as "
+                            + last.get().state()
+                            + ": "
+                            + last.get().reason());
+        } else {
+            back(request, stop, plan);
+        }
+    }
+
+    private void back(RestartRequest request, RestartStep stop, RestartPlan plan) {
+        Optional<String> out = plan.incompleteReason(stop);
+        if (out.isPresent()) {
+            waitOrStop(request, stop, stop.node() + " did not come back: " + out.get());
+            return;
+        }
+        runs.forget(stop.node());
+        RestartRequest stepped = request.withStep(Step.BACK, now());
+        LOG.infof(
+                "node back in sync after restart node=%s restart=%s", stop.node(), stepped.state());
+        book.requests().storeResult(stepped);
+    }
+
+    private void waitOrStop(RestartRequest request, RestartStep stop, String otherwise) {
+        Duration bound = PATIENCE.plus(context.restart().maxDuration());
+        Instant since = stop.since() == null ? request.asked() : stop.since();
+        if (now().isAfter(since.plus(bound))) {
+            end(request, State.STOPPED, otherwise);
+        }
+    }
+
+    private void end(RestartRequest request, State state, String why) {
+        LOG.infof("rolling restart ended state=%s reason=%s", state, why);
+        book.requests().storeResult(request.ended(state, why));
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}

@@ -1,0 +1,237 @@
+package io.pgbaton.coordinator.maintenance;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.alerts.GrantsAlert;
+import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
+import io.pgbaton.coordinator.alerts.SchedulerWatch;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.BackgroundTasks;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Relocation;
+import io.pgbaton.coordinator.domain.StreamingStandbys;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.identity.DuplicateStandbys;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.FollowerRepair;
+import io.pgbaton.coordinator.recovery.NotRepointed;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.SqlFence;
+import io.pgbaton.operations.alerts.AlertClock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Routine maintenance between recoveries. Fences any node other than the primary that accepts
+ * writes. Revokes a standby that does not follow the primary in this epoch, compares it, and
+ * repoints it (I13). Each such task runs on its own thread, so that failure detection never waits
+ * for it. A recovery that begins in the meantime terminates the task's sessions (I11).
+ */
+public final class StreamingMaintenance implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(StreamingMaintenance.class);
+    private static final String STRAY = "stray-primary";
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+
+    /**
+     * The interval for checking that etcd's leader is not on the primary's host. etcd rarely elects
+     * a new leader.
+     */
+    private static final Duration LEADER_AGAIN = Duration.ofSeconds(15);
+
+    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+
+    private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
+
+    /**
+     * How long a standby must have been without an upstream before it is repointed. A lost upstream
+     * may be the first sign of a failing primary. Repointing is then pointless, and the failover
+     * needs exclusive access to the nodes.
+     */
+    private static final Duration ASTRAY = Duration.ofMillis(500);
+
+    private final RecoveryContext context;
+    private final Consumer<String> leaderAway;
+    private final RejoinedNodes rejoinedNodes;
+    private final HeldStandbys held;
+    private final DelayedSlots slots = new DelayedSlots();
+    private final QuorumRuleMaintenance rule;
+    private final GrantsAlert grants;
+    private final ArchiveGrant archive;
+    private final SchedulerWatch scheduler;
+    private final MisroutedPoolAlert pools;
+    private final ReadinessWatch readiness;
+    private final DuplicateStandbys duplicates;
+    private final Timers since = new Timers(System::nanoTime);
+
+    /**
+     * The nodes that were found to have diverged, each with the epoch from whose primary it
+     * diverged.
+     */
+    private final Map<String, Epoch> left = new ConcurrentHashMap<>();
+
+    private Set<String> offLine = Set.of();
+    private final BackgroundTasks chores = new BackgroundTasks();
+
+    public StreamingMaintenance(
+            DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
+        this.context = context;
+        this.leaderAway = decider.leaderAway();
+        this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
+        this.held = new HeldStandbys(context);
+        this.rule = new QuorumRuleMaintenance(context);
+        this.grants = new GrantsAlert(context);
+        this.archive = new ArchiveGrant(context);
+        this.scheduler = new SchedulerWatch(decider.store(), context, System::nanoTime);
+        this.pools = new MisroutedPoolAlert(decider.store(), context, System::nanoTime);
+        this.readiness = readiness;
+        this.duplicates = new DuplicateStandbys(context, AlertClock.of(System::nanoTime));
+    }
+
+    /** Fences every node other than the primary that accepts writes, whatever the verdict. */
+    public void fenceStrayPrimaries(JournalStore book, Topology topology, Evidence evidence) {
+        Promise promise = new Promise(topology.epoch(), book.token());
+        for (ClusterSpec.Node node : context.spec().nodes()) {
+            boolean stray =
+                    !node.name().equals(topology.primary())
+                            && evidence.state(node.name())
+                                    .filter(s -> !s.inRecovery() && !s.readOnly())
+                                    .isPresent();
+            if (stray) {
+                chores.runInBackground(node.name(), AGAIN, () -> fence(promise, node.name()));
+            }
+        }
+    }
+
+    /**
+     * Runs the routine maintenance and checks for the current primary. In particular, repoints
+     * standbys that do not follow it, and keeps the quorum rule and {@code
+     * synchronous_standby_names} up to date.
+     */
+    void maintain(JournalStore book, Topology topology, Evidence evidence) {
+        Promise promise = new Promise(topology.epoch(), book.token());
+        Set<String> following = StreamingStandbys.of(context.spec(), topology, evidence);
+        following.forEach(node -> Alert.ofNode(context, node, STRAY).clear());
+        for (ClusterSpec.Node node : context.spec().nodes()) {
+            if (Relocation.mustWait(context.spec(), topology, node.name(), evidence)) {
+                continue;
+            }
+            if (node.name().equals(topology.primary())) {
+                chores.runInBackground(
+                        "etcd-leader-" + node.name(),
+                        LEADER_AGAIN,
+                        () -> leaderAway.accept(node.host()));
+            } else if (!following.contains(node.name())
+                    && astray(node.name(), evidence)
+                    && held.due(node.name(), topology.epoch())) {
+                chores.runInBackground(
+                        node.name(), AGAIN, () -> follow(promise, topology, node.name()));
+            }
+        }
+        Set<String> heldOnLine = held.notDiverged(topology.epoch());
+        heldOnLine.forEach(book::removeFromRecloneLists);
+        left.keySet().removeAll(heldOnLine);
+        left.keySet().removeAll(following);
+        left.values().removeIf(epoch -> !epoch.equals(topology.epoch()));
+        offLine = Set.copyOf(left.keySet());
+        book.markForReclone(topology.epoch(), offLine);
+        chores.runInBackground(
+                "delayed-slots",
+                SLOTS_AGAIN,
+                () -> slots.maintain(context.access(promise), evidence));
+        grants.check(evidence);
+        duplicates.check(topology, evidence);
+        if (archive.due(topology)) {
+            chores.runInBackground("archive", AGAIN, () -> archive.grant(promise, topology));
+        }
+        chores.runInBackground("scheduler", SCHEDULER_AGAIN, scheduler::check);
+        chores.runInBackground("pools", AGAIN, () -> pools.check(topology));
+        if (readiness.due()) {
+            chores.runInBackground(
+                    "readiness", AGAIN, () -> readiness.check(promise, topology.primary()));
+        }
+        rejoinedNodes.checkForRejoins(book, topology, following);
+        rule.advanceRuleChange(book, topology, evidence, following);
+    }
+
+    private boolean astray(String node, Evidence evidence) {
+        boolean astray =
+                evidence.state(node).filter(StreamingStandbys::needsRepointing).isPresent();
+        Duration lasts = since.track(node, astray ? true : null);
+        return astray && lasts.compareTo(ASTRAY) >= 0;
+    }
+
+    /**
+     * Returns the standbys that were compared with the primary and recorded as unable to follow it
+     * with their current data.
+     */
+    Set<String> diverged() {
+        return offLine;
+    }
+
+    /** Returns the standbys that need no separate alert for not streaming. */
+    Set<String> exemptFromAlert(Topology topology, Evidence evidence) {
+        Set<String> all = new TreeSet<>(offLine);
+        all.addAll(held.exemptFromAlert(topology.epoch(), evidence));
+        return all;
+    }
+
+    /** Fences a node that accepts writes although it is not the primary, and raises an alert. */
+    void fence(Promise promise, String node) {
+        try {
+            boolean fenced =
+                    new SqlFence(context.access(promise)).fence(node, chores::shouldContinue);
+            LOG.warnf("stray primary detected node=%s fenced=%s", node, fenced);
+            if (!fenced) {
+                // The node is a standby by now, or this decider's term has ended.
+                return;
+            }
+            Alert.ofNode(context, node, STRAY)
+                    .raise(
+                            Severity.CRITICAL,
+                            node
+                                    + " accepted writes although it is not the primary, and has been fenced");
+        } catch (NodeException e) {
+            LOG.warnf("failed to fence stray primary node=%s cause=%s", node, e.getMessage());
+            Alert.ofNode(context, node, STRAY)
+                    .raise(
+                            Severity.CRITICAL,
+                            "%s accepts writes although it is not the primary, and cannot be fenced (%s): stop it, or isolate it from clients"
+                                    .formatted(node, e.getMessage()));
+        }
+    }
+
+    private void follow(Promise promise, Topology topology, String node) {
+        boolean before = held.repointed(node, topology.epoch());
+        NotRepointed objection =
+                held.repair(
+                        new FollowerRepair(context.access(promise), topology),
+                        topology.epoch(),
+                        node);
+        if (objection != null && objection.diverged()) {
+            left.put(node, topology.epoch());
+        }
+        if (before && objection == null) {
+            return;
+        }
+        LOG.infof(
+                "repair of standby without upstream node=%s result=%s",
+                node, objection == null ? "repointed to " + topology.primary() : objection);
+    }
+
+    @Override
+    public void close() {
+        chores.close();
+    }
+}

@@ -1,5 +1,0 @@
-/** Handles operators' requests: switchovers, forced failovers and in-place restores. */
-@NullMarked
-package io.pgbaton.coordinator.orders;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+package io.pgbaton.coordinator.requests;
+
+import io.pgbaton.cluster.domain.FailoverReport;
+import io.pgbaton.cluster.domain.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.ForcePreflight;
+import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.Quorum;
+import io.pgbaton.coordinator.domain.Veto;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.Outcome;
+import io.pgbaton.coordinator.recovery.Recovery;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles requests for a forced failover: checks each request, refuses or executes it, and stores
+ * the result. The result is derived from the state in etcd, so that the next decider reports the
+ * same one.
+ */
+final class ForcedFailovers {
+
+    private static final Logger LOG = Logger.getLogger(ForcedFailovers.class);
+
+    private final DeciderContext decider;
+    private final RecoveryContext context;
+    private final JournalStore book;
+
+    ForcedFailovers(DeciderContext decider, RecoveryContext context, JournalStore book) {
+        this.decider = decider;
+        this.context = context;
+        this.book = book;
+    }
+
+    /** Refuses any waiting request for a forced failover with the given reason. */
+    void refuse(Topology topology, String why) {
+        book.requests()
+                .failover()
+                .filter(ForcedFailoverRequest::waiting)
+                .ifPresent(order -> refuse(order, topology, why, null));
+    }
+
+    /**
+     * Returns whether a forced failover request affects the open journal: the request is waiting,
+     * or it owns that epoch and no candidate has been chosen yet.
+     */
+    boolean affectsOpenJournal(Journal open) {
+        return book.requests()
+                .failover()
+                .filter(o -> o.waiting() || undecided(o, open))
+                .isPresent();
+    }
+
+    private static boolean undecided(ForcedFailoverRequest order, Journal open) {
+        return order.runsIn(open.epoch()) && open.phase() == RecoveryPhase.REVOKING;
+    }
+
+    /**
+     * Stores the result of a finished forced failover, or checks and executes a waiting request.
+     *
+     * @param open the open journal, or null
+     * @return the outcome, if a failover was executed
+     */
+    Optional<Outcome> handleRequest(
+            Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
+        ForcedFailoverRequest order = book.requests().failover().orElse(null);
+        if (order == null || order.hasEnded()) {
+            return Optional.empty();
+        }
+        if (order.waiting()) {
+            return asked(order, topology, judgement, evidence, open);
+        }
+        if (open != null && undecided(order, open)) {
+            withdrawIfPrimaryAlive(order, preflight(topology, judgement, evidence, open));
+        }
+        if (open == null) {
+            ForcedFailoverRequest ended = order.ended(topology);
+            LOG.infof("forced failover ended state=%s", ended.state());
+            book.requests().storeResult(ended);
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Withdraws a forced failover that could not complete immediately, if a primary that was
+     * assumed to be down may be running again.
+     */
+    private void withdrawIfPrimaryAlive(ForcedFailoverRequest order, ForcePreflight preflight) {
+        List<String> alive =
+                preflight.downChecks(order).stream()
+                        .filter(check -> !check.passed())
+                        .map(SwitchoverReport.Check::detail)
+                        .toList();
+        if (!alive.isEmpty()) {
+            LOG.warnf("forced failover withdrawn cause=%s", alive);
+            book.requests().storeResult(order.withdrawn(String.join("; ", alive)));
+        }
+    }
+
+    private ForcePreflight preflight(
+            Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
+        return new ForcePreflight(
+                context.spec(),
+                topology,
+                Quorum.rules(topology, book.epochs()),
+                evidence,
+                judgement,
+                book.requests().holdInForce(now()).orElse(null),
+                open,
+                decider.evidence().lastAnswers());
+    }
+
+    private Optional<Outcome> asked(
+            ForcedFailoverRequest order,
+            Topology topology,
+            Judgement judgement,
+            Evidence evidence,
+            @Nullable Journal open) {
+        if (order.expired(now())) {
+            refuse(order, topology, "the request expired before a decider picked it up", null);
+            return Optional.empty();
+        }
+        FailoverReport found = preflight(topology, judgement, evidence, open).report(order);
+        if (order.dryRun()) {
+            book.requests()
+                    .storeResult(
+                            order.endedWithoutChange(
+                                    ForcedFailoverRequest.State.CHECKED, null, found));
+            return Optional.empty();
+        }
+        if (!found.failedChecks().isEmpty()) {
+            refuse(order, topology, "a pre-flight check that cannot be overridden failed", found);
+            return Optional.empty();
+        }
+        LOG.warnf(
+                "starting forced failover from=%s to=%s request=%s",
+                found.from(), found.to(), order.describe());
+        return Optional.of(new Recovery(context, book).forcedFailover(order, found, open));
+    }
+
+    private void refuse(
+            ForcedFailoverRequest order,
+            Topology topology,
+            String why,
+            @Nullable FailoverReport found) {
+        LOG.warnf("forced failover refused cause=%s report=%s", why, found);
+        book.requests()
+                .storeResult(
+                        order.endedWithoutChange(ForcedFailoverRequest.State.REFUSED, why, found));
+        context.publishRefusal(
+                topology.epoch(),
+                Veto.FAILOVER_REFUSED,
+                order.describe() + "; " + why,
+                found == null ? Map.of() : SwitchoverReport.details(found.failedChecks()),
+                now());
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}

@@ -1,0 +1,245 @@
+package io.pgbaton.coordinator.requests;
+
+import io.pgbaton.cluster.access.ScramSecret;
+import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.RestoreProgress;
+import io.pgbaton.cluster.domain.RoleSecrets;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.PasswordFile;
+import io.pgbaton.cluster.spec.UnusablePasswordFile;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.Adoption;
+import io.pgbaton.coordinator.recovery.Outcome;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.rejoin.RestoreAction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+
+/**
+ * Handles a request for an in-place restore (PITR; docs/failover.md, "Back in time"). Restarts the
+ * nodes, each of which gets the restored data before it starts, and then adopts the cluster with
+ * that data. The decider makes no other decisions about the cluster meanwhile.
+ */
+public final class InPlaceRestores {
+
+    private static final Logger LOG = Logger.getLogger(InPlaceRestores.class);
+
+    /** The interval between two checks of the nodes' progress reports. */
+    private static final Duration AGAIN = Duration.ofSeconds(1);
+
+    /**
+     * A node that reports no progress for this long is restarted. Nodes normally report every few
+     * seconds.
+     */
+    private static final Duration SILENT = Duration.ofSeconds(30);
+
+    private static final String ALERT = "restart-needed";
+
+    private final RecoveryContext context;
+    private final JournalStore book;
+    private final Timers since;
+    private final Map<String, String> troubles = new ConcurrentHashMap<>();
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    public InPlaceRestores(RecoveryContext context, JournalStore book, LongSupplier nanos) {
+        this.context = context;
+        this.book = book;
+        this.since = new Timers(nanos);
+    }
+
+    /**
+     * Returns whether an in-place restore is in progress, during which no other decision may be
+     * made. Otherwise deletes any stored password hashes.
+     */
+    public boolean isInProgress() {
+        boolean stands = running().isPresent();
+        if (!stands && book.requests().roleSecrets().isPresent()) {
+            book.requests().roleSecrets(null);
+        }
+        return stands;
+    }
+
+    /**
+     * Stores the password hashes of pgbaton's roles in etcd. This must happen before any node is
+     * restarted, because the node that restores the backup reads them.
+     */
+    private void storePasswordHashes(Restoration order) {
+        boolean told =
+                book.requests()
+                        .roleSecrets()
+                        .filter(known -> known.order().equals(order.id()))
+                        .isPresent();
+        if (told) {
+            return;
+        }
+        Map<String, String> secrets = new HashMap<>();
+        ClusterSpec.Credentials roles = context.spec().credentials();
+        for (ClusterSpec.Role role : List.of(roles.control(), roles.monitor())) {
+            try {
+                secrets.put(
+                        role.user(),
+                        ScramSecret.of(
+                                        PasswordFile.read(role.passwordFile()),
+                                        UUID.randomUUID().toString(),
+                                        ScramSecret.USUAL)
+                                .text());
+            } catch (UnusablePasswordFile e) {
+                LOG.infof(
+                        "cannot read the role's password file role=%s reason=%s",
+                        role.user(), e.getMessage());
+            }
+        }
+        book.requests().roleSecrets(new RoleSecrets(order.id(), secrets));
+    }
+
+    private Optional<Restoration> running() {
+        return book.requests()
+                .restoration()
+                .filter(order -> !order.hasEnded() || !nodesWithRestoredData(order).isEmpty());
+    }
+
+    /**
+     * Returns the nodes that must get their original data back, because the restore was canceled.
+     */
+    private Set<String> nodesWithRestoredData(Restoration order) {
+        return order.state() == Restoration.State.CANCELLED ? ready(order) : Set.of();
+    }
+
+    private Set<String> ready(Restoration order) {
+        return book.requests().restoreProgress(order).values().stream()
+                .filter(its -> its.step() == RestoreProgress.Step.READY)
+                .map(RestoreProgress::node)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Performs the next step of the restore.
+     *
+     * @return the outcome once the cluster continues with the restored data; empty until then
+     */
+    public Optional<Outcome> advance() {
+        if (!since.claimIfDue(this, AGAIN)) {
+            return Optional.empty();
+        }
+        book.load();
+        Optional<Restoration> running = running();
+        if (running.isEmpty()) {
+            return Optional.empty();
+        }
+        Restoration order = running.get();
+        ClusterSpec spec = context.spec();
+        if (order.hasEnded()) {
+            Set<String> ready = ready(order);
+            spec.nodes().stream()
+                    .filter(node -> ready.contains(node.name()))
+                    .forEach(this::restart);
+            return Optional.empty();
+        }
+        storePasswordHashes(order);
+        ClusterSpec there =
+                spec.withNodes(
+                        spec.nodes().stream()
+                                .filter(node -> !order.gone().contains(node.name()))
+                                .toList());
+        String waits = restartPendingNodes(order, there.nodes());
+        if (!waits.isEmpty()) {
+            say(order, waits);
+            return Optional.empty();
+        }
+        Set<String> without = new HashSet<>(order.gone());
+        without.removeAll(ready(order));
+        Outcome outcome = new Adoption(context, book).resume(order, there, without);
+        if (outcome instanceof Outcome.Refused refused) {
+            say(order, told(refused.nodes()));
+            return Optional.empty();
+        }
+        return Optional.of(outcome);
+    }
+
+    private void say(Restoration order, String waits) {
+        if (!waits.equals(order.answer())) {
+            LOG.infof("in-place restore request=%s %s", order.id(), waits);
+            book.requests().storeResult(order.withStatus(waits));
+        }
+    }
+
+    private static String told(Map<String, String> nodes) {
+        return nodes.entrySet().stream()
+                .map(entry -> entry.getKey() + ": " + entry.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    /**
+     * Restarts the nodes that report no progress, and describes what each unfinished node is doing.
+     * Returns an empty string if all nodes are ready.
+     */
+    private String restartPendingNodes(Restoration order, List<ClusterSpec.Node> nodes) {
+        Map<String, RestoreProgress> told = book.requests().restoreProgress(order);
+        Set<String> awaited =
+                RestoreAction.awaited(
+                        order, nodes.stream().map(ClusterSpec.Node::name).toList(), told);
+        List<String> waits = new ArrayList<>();
+        for (ClusterSpec.Node node : nodes) {
+            RestoreProgress its = told.get(node.name());
+            if (!awaited.contains(node.name())) {
+                Alert.ofNode(context, node.name(), ALERT).clear();
+                continue;
+            }
+            Duration silent = since.track(node.name(), its == null ? order.id() : its.at());
+            if (its == null || silent.compareTo(SILENT) > 0) {
+                Optional.ofNullable(troubles.remove(node.name()))
+                        .ifPresent(why -> alert(node.name(), why));
+                restart(node);
+            } else {
+                // The node reports progress, so a restart that has not returned is still restoring
+                // the data.
+                troubles.remove(node.name());
+                Alert.ofNode(context, node.name(), ALERT).clear();
+            }
+            waits.add(
+                    node.name()
+                            + (its == null ? " is waiting for its restart" : " " + its.doing()));
+        }
+        return String.join("; ", waits);
+    }
+
+    private void restart(ClusterSpec.Node node) {
+        if (!since.claimIfDue("restart " + node.name(), SILENT)) {
+            return;
+        }
+        Thread.ofVirtual()
+                .name("restore-" + node.name())
+                .start(
+                        () -> {
+                            Optional<String> trouble = context.restart().run(node);
+                            LOG.infof(
+                                    "node restart for in-place restore ended node=%s error=%s",
+                                    node.name(), trouble.orElse("none"));
+                            trouble.ifPresent(why -> troubles.put(node.name(), why));
+                        });
+    }
+
+    private void alert(String node, String why) {
+        Alert.ofNode(context, node, ALERT)
+                .raise(
+                        Severity.CRITICAL,
+                        "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY, and start PostgreSQL"
+                                .formatted(node, why));
+    }
+}

@@ -1,0 +1,85 @@
+package io.pgbaton.coordinator.requests;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.context.Refusals;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.maintenance.RollingRestarts;
+import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.Outcome;
+import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the requests of operators, and those that policies in the cluster file make. The result
+ * of each request is stored in etcd.
+ */
+public final class OperatorRequests {
+
+    private final ForcedFailovers failovers;
+    private final RollingRestarts restarts;
+    private final PolicySwitchovers policy;
+    private final Switchovers switchovers;
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    public OperatorRequests(
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore book,
+            PoolPauses pauses,
+            ReadinessWatch readiness,
+            Refusals refusals,
+            LongSupplier nanos) {
+        this.failovers = new ForcedFailovers(decider, context, book);
+        this.restarts = new RollingRestarts(context, book);
+        this.policy = new PolicySwitchovers(context, book, decider.fleet(), refusals, nanos);
+        this.switchovers = new Switchovers(decider, context, book, pauses, readiness);
+    }
+
+    /** Refuses any waiting request for a switchover or a forced failover with the given reason. */
+    public void refuse(Topology topology, String why) {
+        switchovers.refuse(topology.epoch(), why);
+        failovers.refuse(topology, why);
+    }
+
+    /**
+     * Handles a request for a forced failover, whatever the verdict. Also refuses any switchover
+     * request while a journal is open.
+     *
+     * @return the outcome, or empty if no failover was executed
+     */
+    public Optional<Outcome> handleFailover(
+            Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
+        if (open != null) {
+            switchovers.refuseDuring(open);
+            if (!failovers.affectsOpenJournal(open)) {
+                return Optional.empty();
+            }
+        }
+        return failovers.handleRequest(topology, judgement, evidence, open);
+    }
+
+    /**
+     * Handles rolling restarts and switchovers. Call this method only while the primary is not
+     * convicted.
+     */
+    public Optional<Outcome> handleRestartsAndSwitchovers(
+            Topology topology, Judgement judgement, Evidence evidence) {
+        restarts.advance(topology, judgement, evidence);
+        policy.requestIfDue(topology, judgement);
+        return switchovers.handleRequest(topology, judgement, evidence);
+    }
+
+    /** Returns whether a switchover by policy was due in the last round, but was blocked. */
+    public boolean wasPolicySwitchoverBlocked() {
+        return policy.wasBlocked();
+    }
+}

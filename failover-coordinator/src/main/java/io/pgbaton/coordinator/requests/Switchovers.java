@@ -1,0 +1,281 @@
+package io.pgbaton.coordinator.requests;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DrainPlan;
+import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.Preflight;
+import io.pgbaton.coordinator.domain.Quorum;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.NodeAccess;
+import io.pgbaton.coordinator.recovery.Outcome;
+import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.RequestedDrain;
+import io.pgbaton.coordinator.recovery.StorageCheck;
+import io.pgbaton.coordinator.recovery.Switchover;
+import io.pgbaton.coordinator.recovery.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.TransactionDrain;
+import io.pgbaton.events.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles requests for a planned switchover: checks each request, refuses or begins it, and stores
+ * the result. The result is derived from the state in etcd, so that the next decider reports the
+ * same one.
+ */
+final class Switchovers {
+
+    private static final Logger LOG = Logger.getLogger(Switchovers.class);
+
+    private final DeciderContext decider;
+    private final RecoveryContext context;
+    private final JournalStore book;
+    private final PoolPauses pauses;
+    private final SwitchoverAnswers answers;
+    private final ReadinessWatch readiness;
+    private @Nullable TransactionWait wait;
+
+    Switchovers(
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore book,
+            PoolPauses pauses,
+            ReadinessWatch readiness) {
+        this.decider = decider;
+        this.context = context;
+        this.book = book;
+        this.pauses = pauses;
+        this.answers = new SwitchoverAnswers(context, book);
+        this.readiness = readiness;
+    }
+
+    /** Refuses any due switchover request, because a journal is open. */
+    void refuseDuring(Journal open) {
+        refuse(
+                open.epoch(),
+                "a failover or switchover to epoch " + open.epoch() + " is in progress");
+    }
+
+    /** Refuses any due switchover request with the given reason. */
+    void refuse(Epoch epoch, String why) {
+        book.requests()
+                .switchover()
+                .filter(request -> request.due(now()))
+                .ifPresent(request -> answers.refuse(request, epoch, why, null));
+    }
+
+    /**
+     * Stores the result of a finished switchover, or checks and begins one that is due. Call this
+     * method only when no journal is open.
+     *
+     * @return the outcome, if a switchover was begun
+     */
+    Optional<Outcome> handleRequest(Topology topology, Judgement judgement, Evidence evidence) {
+        Optional<SwitchoverRequest> request = book.requests().switchover();
+        if (request.isEmpty() || request.get().state().over()) {
+            return Optional.empty();
+        }
+        if (request.get().state() == SwitchoverRequest.State.RUNNING) {
+            answers.storeResult(request.get(), topology);
+            return Optional.empty();
+        }
+        try {
+            resumeWait(request.get(), topology);
+            if (!request.get().due(now())
+                    || (wait != null && wait.shouldKeepWaiting())
+                    || awaitsReadinessCheck(request.get(), judgement)) {
+                return Optional.empty();
+            }
+            return checked(request.get(), topology, judgement, evidence);
+        } catch (NodeException e) {
+            String why = "the primary's transactions cannot be read: " + e.getMessage();
+            answers.refuse(request.get(), topology.epoch(), why, request.get().report());
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Discards the wait for transactions of an earlier request, and restarts a wait that the
+     * previous decider began.
+     */
+    private void resumeWait(SwitchoverRequest request, Topology topology) throws NodeException {
+        if (wait != null && !wait.isFor(request, topology)) {
+            wait = null;
+        }
+        SwitchoverRequest.Drain options = request.drain();
+        if (wait == null && options != null && request.wasStarted() && !request.expired(now())) {
+            wait = startWait(request, topology, options.timeout());
+        }
+    }
+
+    private TransactionWait startWait(
+            SwitchoverRequest request, Topology topology, Duration timeout) throws NodeException {
+        NodeAccess access = context.access(new Promise(topology.epoch(), book.token()));
+        return new TransactionWait(access, request.id(), topology.primary(), timeout);
+    }
+
+    /**
+     * Returns whether the request must wait for a new readiness check. Only an operator's request
+     * waits, and only while the primary is serving and the request has not expired.
+     */
+    private boolean awaitsReadinessCheck(SwitchoverRequest request, Judgement judgement) {
+        return request.because() == null
+                && judgement.verdict().servesClients()
+                && !request.expired(now())
+                && !readiness.hasCheckedSince(request);
+    }
+
+    private Optional<Outcome> checked(
+            SwitchoverRequest request, Topology topology, Judgement judgement, Evidence evidence)
+            throws NodeException {
+        if (wait == null && request.expired(now())) {
+            answers.refuse(
+                    request,
+                    topology.epoch(),
+                    "the request expired before a decider picked it up",
+                    null);
+            return Optional.empty();
+        }
+        Optional<String> bound =
+                book.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
+        if (request.because() == null && bound.isPresent()) {
+            answers.refuse(request, topology.epoch(), bound.get(), null);
+            return Optional.empty();
+        }
+        Hold hold = book.requests().holdInForce(now()).orElse(null);
+        SwitchoverReport report =
+                new Preflight(
+                                context.spec(),
+                                topology,
+                                Quorum.rules(topology, book.epochs()),
+                                evidence,
+                                judgement,
+                                hold,
+                                decider.pools().reachabilityByPool(),
+                                readiness.lastResult(),
+                                request.because())
+                        .report(request.to());
+        if (request.because() != null && report.failedChecks().isEmpty()) {
+            report = storageCheck(topology, evidence).checkAndReport(report);
+        }
+        report = withPausedStandbyNote(report, evidence);
+        SwitchoverRequest.Drain options = request.drain();
+        DrainPlan plan =
+                options == null
+                        ? null
+                        : DrainPlan.of(
+                                options,
+                                context.timing().switchover(),
+                                context.spec(),
+                                decider.pools().reachabilityByPool());
+        if (plan != null) {
+            report = report.with(plan.check());
+        }
+        if (answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
+            return Optional.empty();
+        }
+        try {
+            Optional<TransactionDrain> drain =
+                    plan == null
+                            ? Optional.of(TransactionDrain.defaultDrain(context))
+                            : advanceDrain(request, report, topology, plan);
+            if (drain.isEmpty()) {
+                return Optional.empty();
+            }
+            LOG.infof(
+                    "starting switchover from=%s to=%s author=%s",
+                    report.from(), report.to(), request.author());
+            return Optional.of(
+                    new Switchover(context, book, pauses).begin(request, report, drain.get()));
+        } catch (SwitchoverAborted e) {
+            answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Starts or ends the wait for running transactions (step 1). The pre-flight checks run before
+     * the wait and again after it.
+     *
+     * @return empty while the request waits for transactions
+     */
+    private Optional<TransactionDrain> advanceDrain(
+            SwitchoverRequest request, SwitchoverReport report, Topology topology, DrainPlan plan)
+            throws NodeException, SwitchoverAborted {
+        TransactionWait waiting = wait;
+        if (waiting == null) {
+            waiting = startWait(request, topology, plan.timeout());
+            wait = waiting;
+            if (waiting.shouldKeepWaiting()) {
+                book.requests().storeResult(request.waitingForTransactions(report));
+                return Optional.empty();
+            }
+        }
+        Optional<String> blocking =
+                plan.terminate() ? Optional.empty() : waiting.describeBlockers();
+        if (blocking.isPresent()) {
+            throw new SwitchoverAborted(blocking.get() + "; " + DrainPlan.ADVICE);
+        }
+        return Optional.of(new RequestedDrain(context, plan, waiting.startTime()));
+    }
+
+    /**
+     * Adds a note to the report if a promotable standby has its replay paused, because the
+     * switchover may resume it.
+     */
+    private SwitchoverReport withPausedStandbyNote(SwitchoverReport report, Evidence evidence) {
+        String paused =
+                context.spec().nodes().stream()
+                        .filter(ClusterSpec.Node::promotable)
+                        .map(ClusterSpec.Node::name)
+                        .filter(
+                                node ->
+                                        evidence.state(node)
+                                                .filter(NodeState::replayPaused)
+                                                .isPresent())
+                        .collect(Collectors.joining(", "));
+        return paused.isEmpty()
+                ? report
+                : report.with(
+                        new SwitchoverReport.Check(
+                                "paused",
+                                true,
+                                "replay on %s is paused; it is resumed if the other voters are too few to prove that no commit is lost"
+                                        .formatted(paused)));
+    }
+
+    /**
+     * Returns a check that every reachable node can store a setting. Nodes that are down are not
+     * checked.
+     */
+    private StorageCheck storageCheck(Topology topology, Evidence evidence) {
+        List<String> there =
+                context.spec().nodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> evidence.state(node).isPresent())
+                        .toList();
+        return new StorageCheck(context, new Promise(topology.epoch(), book.token()), there);
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}

@@ -1,0 +1,204 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.coordinator.alerts.FollowerWatch;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.domain.SiteNodeState;
+import io.pgbaton.coordinator.domain.SiteReports;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.alerts.AlertClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reports the state of the two sites to operators, as a status report in etcd and as alerts. No
+ * decision depends on it.
+ */
+final class SiteAlerts {
+    private static final Duration EVERY = Duration.ofSeconds(3);
+
+    /**
+     * How long the other site must be unreachable before an alert is raised, so that a brief link
+     * outage raises none.
+     */
+    private static final Duration SILENCE = Duration.ofSeconds(15);
+
+    /**
+     * How long a node must lag before an alert is raised, so that a restart, or a rewind after a
+     * change of site, raises none.
+     */
+    private static final Duration BEHIND = Duration.ofSeconds(30);
+
+    private static final String SILENT = "site-silent";
+    private static final String LAGS = "site-behind";
+    private static final String BOTH = "two-sites-serve";
+    private static final String LOST = "site-lost-commits";
+
+    /** The alerts that the coordinator keeps maintaining while this is the standby site. */
+    private static final Set<String> OF_A_FOLLOWER =
+            Set.of(SILENT, LAGS, BOTH, LOST, OwnRestarts.ALERT, "not-ready");
+
+    /** The coordinator's own alerts about backups, which it checks only at the active site. */
+    private static final Set<String> OF_BACKUPS =
+            Set.of("archive-not-granted", "no-backup-scheduler");
+
+    private final SiteContext site;
+    private final Timers since = new Timers(System::nanoTime);
+    private final Timers told = new Timers(AlertClock.of(System::nanoTime));
+
+    SiteAlerts(SiteContext site) {
+        this.site = site;
+    }
+
+    /** Updates the status report and the alerts. Called in every round. */
+    void updateReportAndAlerts(SiteReport.Role role, Topology topology, SiteSnapshot sight) {
+        both(sight);
+        SiteReport before = site.book().site().report().orElse(null);
+        boolean news = before == null || before.role() != role;
+        if (!sight.unasked().isEmpty() || !(since.claimIfDue(this, EVERY) || news)) {
+            return;
+        }
+        // Reload from etcd, because the nodes write their rejoin records themselves.
+        site.book().load();
+        List<String> own = SiteReports.describeDivergedData(site.book().site().rejoins());
+        List<String> lost = new ArrayList<>(own);
+        Optional<SiteNodeState> primary = sight.of(topology.primary());
+        List<String> noted =
+                primary.flatMap(look -> look.note(SiteNote.Lost.class))
+                        .map(SiteNote.Lost::lines)
+                        .orElse(List.of());
+        if (role == SiteReport.Role.SERVES) {
+            noted.stream().filter(line -> !own.contains(line)).forEach(lost::add);
+        } else if (role == SiteReport.Role.FOLLOWS && primary.isPresent() && !noted.equals(own)) {
+            site.runInBackground(
+                    "lost",
+                    EVERY,
+                    () -> site.looks().write(topology.primary(), new SiteNote.Lost(own)));
+        }
+        SiteReport report = SiteReports.of(sight, role, topology, lost, before, site.now());
+        site.book().site().report(report);
+        silent(report);
+        behind(report, topology);
+        stands(
+                LOST,
+                !lost.isEmpty(),
+                Severity.WARNING,
+                "a replaced site had commits that the other site lacks: "
+                        + String.join("; ", lost)
+                        + "; once you have dealt with them, run pgbaton site ack at the site of these nodes");
+    }
+
+    /**
+     * Resolves the alerts that apply only to an active site, when this site becomes the standby
+     * site.
+     */
+    void clearActiveSiteAlerts() {
+        Store store = site.decider().store();
+        for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
+            FiringAlert alert = store.read(entry, FiringAlert.class).value();
+            // The backup-scheduler maintains its own alerts.
+            if ((alert.runbook().startsWith(Alert.PAGE) || OF_BACKUPS.contains(alert.alert()))
+                    && !OF_A_FOLLOWER.contains(alert.alert())
+                    && !FollowerWatch.ownsAlert(alert.alert())) {
+                Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();
+            }
+        }
+    }
+
+    /** Resolves the alerts about sites, for a cluster that now has only one. */
+    static void clearSiteAlerts(RecoveryContext context) {
+        List.of(SILENT, LAGS, BOTH, LOST).forEach(name -> Alert.ofCluster(context, name).clear());
+    }
+
+    private void both(SiteSnapshot sight) {
+        List<String> here = writing(sight.localNodes());
+        List<String> there = writing(sight.remoteNodes());
+        stands(
+                BOTH,
+                !here.isEmpty() && !there.isEmpty(),
+                Severity.CRITICAL,
+                "%s at site %s and %s at site %s both accept writes (split brain); the node with the lower epoch is being fenced; if this alert persists, stop that node"
+                        .formatted(
+                                String.join(", ", here),
+                                site.sites().here(),
+                                String.join(", ", there),
+                                site.sites().other()));
+    }
+
+    private static List<String> writing(Map<String, SiteNodeState> looks) {
+        return looks.entrySet().stream()
+                .filter(node -> node.getValue().acceptsWrites())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private void silent(SiteReport report) {
+        Duration lasts = told.track(SILENT, report.otherAnswers() ? null : true);
+        if (report.otherAnswers()) {
+            Alert.ofCluster(site.recovery(), SILENT).clear();
+        } else if (lasts.compareTo(SILENCE) >= 0) {
+            boolean follows = report.role() == SiteReport.Role.FOLLOWS;
+            stands(
+                    SILENT,
+                    true,
+                    follows ? Severity.CRITICAL : Severity.WARNING,
+                    "no node of site %s responds; %s%s"
+                            .formatted(
+                                    report.other(),
+                                    complete(report),
+                                    follows
+                                            ? "; if that site is lost, make this site active with pgbaton site take --force --reason TEXT, which loses the commits that have not arrived here"
+                                            : ""));
+        }
+    }
+
+    private void behind(SiteReport report, Topology topology) {
+        boolean known = report.otherAnswers();
+        List<String> nodes =
+                known ? SiteReports.describeLaggingNodes(report, site.spec(), topology) : List.of();
+        Duration lasts = told.track(LAGS, nodes.isEmpty() ? null : true);
+        if (known && (nodes.isEmpty() || lasts.compareTo(BEHIND) >= 0)) {
+            boolean whole =
+                    report.standbySiteLag(report.at())
+                            .filter(age -> age.compareTo(site.sites().maxLag()) <= 0)
+                            .isEmpty();
+            stands(
+                    LAGS,
+                    !nodes.isEmpty(),
+                    whole ? Severity.CRITICAL : Severity.WARNING,
+                    "replication lag exceeds sites.maxLag or is unknown on: "
+                            + String.join(", ", nodes));
+        }
+    }
+
+    private static String complete(SiteReport report) {
+        Instant until = report.completeUntil();
+        return until == null
+                ? "it is unknown up to what time the standby site's data is complete"
+                : "the standby site's data is complete up to "
+                        + until.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private void stands(String name, boolean stands, Severity severity, String text) {
+        Alert alert = Alert.ofCluster(site.recovery(), name);
+        if (stands) {
+            alert.raise(severity, text);
+        } else {
+            alert.clear();
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.alerts.FollowerWatch;
+import io.pgbaton.coordinator.domain.SiteRole;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.coordinator.journal.SiteStore;
+import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.SqlFence;
+import io.pgbaton.operations.alerts.AlertClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * The work of a site that is not active. Copies the active site's sealed topology to the local
+ * etcd, which the local pools use for routing and the local nodes for starting. Also fences and
+ * restarts the local nodes, and checks whether they are ready to take over.
+ */
+final class StandbySiteDuties {
+    private static final Logger LOG = Logger.getLogger(StandbySiteDuties.class);
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(10);
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    private final SiteContext site;
+    private final OwnRestarts restarts;
+    private final ReadinessWatch readiness;
+    private FollowerWatch parts;
+
+    StandbySiteDuties(SiteContext site, OwnRestarts restarts, ReadinessWatch readiness) {
+        this.site = site;
+        this.restarts = restarts;
+        this.readiness = readiness;
+        this.parts = watch(site);
+    }
+
+    private static FollowerWatch watch(SiteContext site) {
+        return new FollowerWatch(site.decider(), site.recovery(), AlertClock.of(System::nanoTime));
+    }
+
+    /**
+     * Resets the monitoring of pgbaton's components when this site becomes the standby site. Alerts
+     * that are already firing are taken over.
+     */
+    void resetMonitoring() {
+        parts = watch(site);
+    }
+
+    /** Returns the problems found with pgbaton's own components at this site. */
+    List<Finding> findings(Topology followed) {
+        return parts.findings(followed);
+    }
+
+    /**
+     * Stops writes at this site, and makes it the standby site once the other site's topology can
+     * be read. Called when the other site has begun a later epoch, and this site was active or has
+     * no topology.
+     */
+    void fenceAndBecomeStandbySite(SiteRole standing) {
+        SiteStore book = site.book().site();
+        book.record(record -> record.replaced(standing.otherSiteEpoch()));
+        stopWrites(standing.sight());
+        Function<SiteSnapshot, Optional<SiteNote.Serving>> sealed =
+                sight ->
+                        sight.otherSiteNote()
+                                .filter(
+                                        note ->
+                                                note.topology()
+                                                                .epoch()
+                                                                .compareTo(standing.ownEpoch())
+                                                        > 0);
+        sealed.apply(site.looks().await(sight -> sealed.apply(sight).isPresent(), LOOK))
+                .ifPresent(
+                        note -> {
+                            site.book().load();
+                            SiteRecord record = book.record().orElse(SiteRecord.NONE);
+                            // This site's etcd may be empty and its nodes down. Then only the
+                            // other site's note shows that this site was once active.
+                            if (note.left() != null || !standing.ownEpoch().equals(Epoch.NONE)) {
+                                record =
+                                        record.withBranchPoint(
+                                                site.spec().nodes().stream()
+                                                        .map(ClusterSpec.Node::name)
+                                                        .toList(),
+                                                divergence(standing, note));
+                            }
+                            LOG.warnf(
+                                    "now the standby site, following site=%s epoch=%s",
+                                    site.sites().other(), note.topology().epoch());
+                            book.adoptOtherSitesTopology(
+                                    note.topology(), record.witnessedBy(Map.of()));
+                            site.recovery().publishTopology(note.topology());
+                        });
+    }
+
+    /**
+     * Returns where the other site's WAL diverged from this site's. If the other site reports no
+     * such fork, timeline 0 is recorded, because no local timeline is known to be shared.
+     */
+    private static SiteRecord.BranchPoint divergence(SiteRole standing, SiteNote.Serving note) {
+        Journal open = standing.open();
+        return new SiteRecord.BranchPoint(
+                note.topology().epoch(),
+                Objects.requireNonNullElse(note.left(), new Fork(0, Lsn.ZERO, null)),
+                open == null || !open.handingOverSite());
+    }
+
+    /** Runs one round of the standby site's work, while the other site is active. */
+    void runRound(Topology followed, SiteSnapshot sight) {
+        Optional<SiteNote.Serving> note =
+                sight.otherSiteNote()
+                        .filter(
+                                theirs ->
+                                        theirs.topology().epoch().compareTo(followed.epoch()) >= 0);
+        Topology topology = note.map(SiteNote.Serving::topology).orElse(followed);
+        SiteStore book = site.book().site();
+        boolean later = topology.epoch().compareTo(followed.epoch()) > 0;
+        boolean other =
+                !Notes.equalAsJson(topology, followed)
+                        || (note.isPresent() && site.book().requests().staleCopyFlag().isPresent());
+        if (later || (other && site.book().openJournal().isEmpty())) {
+            book.adoptOtherSitesTopology(
+                    topology, book.record().orElse(SiteRecord.NONE).withAstray(Map.of()));
+            site.recovery().publishTopology(topology);
+        }
+        Set<String> following = sight.nodesSharingHistory(topology);
+
+        note.map(sight::stillDiverged)
+                .ifPresent(
+                        astray -> {
+                            book.record(record -> record.withAstray(astray));
+                            // Restart nodes only while the remote primary responds: a restarted
+                            // node needs it, and cannot take over in the meantime.
+                            if (sight.of(topology.primary()).isPresent()) {
+                                astray.forEach(
+                                        (node, cure) ->
+                                                sight.of(node)
+                                                        .ifPresent(
+                                                                look ->
+                                                                        restarts.restartDiverged(
+                                                                                node, cure)));
+                            }
+                        });
+        stopWrites(sight);
+        following.forEach(
+                node ->
+                        site.runInBackground(
+                                "release " + node,
+                                SLOTS_AGAIN,
+                                () -> {
+                                    try (Session session = site.looks().open(node)) {
+                                        SiteSlots.dropOldSlots(session, topology.epoch());
+                                    }
+                                }));
+        if (site.book().openJournal().isEmpty()) {
+            parts.check(topology);
+        }
+        if (readiness.due()) {
+            // The remote decider's token is unknown here. Using the highest token is safe,
+            // because a rehearsal raises no promise.
+            site.runInBackground(
+                    "fitness",
+                    Duration.ZERO,
+                    () ->
+                            readiness.check(
+                                    new Promise(topology.epoch(), Long.MAX_VALUE),
+                                    topology.primary()));
+        }
+    }
+
+    /**
+     * Fences the local nodes that accept writes, and restarts those that are already fenced. Each
+     * is fenced under its own current promise, because this site has no epoch of its own to use.
+     */
+    private void stopWrites(SiteSnapshot sight) {
+        sight.localNodes()
+                .forEach(
+                        (node, look) -> {
+                            if (look.acceptsWrites()) {
+                                site.runInBackground(
+                                        "fence " + node,
+                                        AGAIN,
+                                        () ->
+                                                new SqlFence(site.recovery().access(look.promise()))
+                                                        .fence(
+                                                                node,
+                                                                site.chores()::shouldContinue));
+                            } else if (!look.standby()) {
+                                restarts.restartFenced(node);
+                            }
+                        });
+    }
+}

@@ -1,0 +1,253 @@
+package io.pgbaton.coordinator.site;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.TimelineHistory;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.node.Sql;
+import io.pgbaton.coordinator.domain.SiteNodeState;
+import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.recovery.FollowerRepair;
+import io.pgbaton.coordinator.recovery.NodeAccess;
+import io.pgbaton.coordinator.recovery.NotRepointed;
+import io.pgbaton.coordinator.recovery.SqlFence;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routine maintenance that the active site performs for the standby site, all of it outside the
+ * decider's thread. Publishes the sealed topology, retains WAL, fences remote nodes that accept
+ * writes, and repoints remote standbys to the primary (I13).
+ */
+final class StandbySiteMaintenance {
+    private static final Logger LOG = Logger.getLogger(StandbySiteMaintenance.class);
+    private static final Duration SOON = Duration.ofMillis(200);
+    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration SEND_AGAIN = Duration.ofSeconds(1);
+    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+
+    private final SiteContext site;
+    private final Map<String, DivergedNode> astray = new ConcurrentHashMap<>();
+
+    private final Map<String, String> logged = new ConcurrentHashMap<>();
+
+    /**
+     * A remote node that cannot follow an epoch's primary with its current data, with the repair
+     * that it needs and its replay position at the time.
+     */
+    private record DivergedNode(Epoch epoch, Rejoin.How cure, Lsn at) {}
+
+    StandbySiteMaintenance(SiteContext site) {
+        this.site = site;
+    }
+
+    /** Runs one round of maintenance. Called while no journal is open. */
+    void runRound(Topology topology, SiteSnapshot sight) {
+        astray.entrySet()
+                .removeIf(
+                        node ->
+                                !node.getValue().epoch().equals(topology.epoch())
+                                        || sight.of(node.getKey())
+                                                .filter(
+                                                        look ->
+                                                                !look.replayed()
+                                                                        .equals(
+                                                                                node.getValue()
+                                                                                        .at()))
+                                                .isPresent());
+        NodeAccess access =
+                site.recovery().access(new Promise(topology.epoch(), site.book().token()));
+        boolean told = writeNoteIfOutdated(topology, sight, access);
+        sight.remoteNodes()
+                .forEach(
+                        (node, look) -> {
+                            if (look.acceptsWrites()) {
+                                site.runInBackground(
+                                        "fence " + node,
+                                        AGAIN,
+                                        () ->
+                                                new SqlFence(access)
+                                                        .fence(
+                                                                node,
+                                                                site.chores()::shouldContinue));
+                            }
+                        });
+        List<String> apart =
+                sight.remoteNodes().entrySet().stream()
+                        .filter(
+                                node ->
+                                        node.getValue().standby()
+                                                && !node.getValue()
+                                                        .follows(topology.epoch(), node.getKey()))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!apart.isEmpty()) {
+            // Repoint one standby at a time: each needs the primary's lock briefly, and never
+            // takes it from another session.
+            site.runInBackground(
+                    "send",
+                    SEND_AGAIN,
+                    () ->
+                            apart.forEach(
+                                    node ->
+                                            send(
+                                                    access,
+                                                    topology,
+                                                    node,
+                                                    sight.of(node).orElseThrow().replayed())));
+        }
+        Lsn needed = oldestNeededLsn(topology, sight);
+        sight.localNodes()
+                .keySet()
+                .forEach(
+                        node ->
+                                site.runInBackground(
+                                        "slots " + node,
+                                        SLOTS_AGAIN,
+                                        () -> {
+                                            try (Session session = site.looks().open(node)) {
+                                                SiteSlots.retainWal(session, needed);
+                                                if (told && node.equals(topology.primary())) {
+                                                    SiteSlots.recreateRemoteSlots(
+                                                            session,
+                                                            topology.epoch(),
+                                                            site.spec().remoteNodes());
+                                                }
+                                            }
+                                        }));
+    }
+
+    /**
+     * Returns the oldest LSN that a remote node may still request, or zero unless all remote nodes
+     * follow the primary.
+     */
+    private Lsn oldestNeededLsn(Topology topology, SiteSnapshot sight) {
+        return site.spec().remoteNodes().stream()
+                .map(
+                        node ->
+                                sight.of(node.name())
+                                        .filter(look -> look.follows(topology.epoch(), node.name()))
+                                        .map(SiteNodeState::replayed)
+                                        .orElse(Lsn.ZERO))
+                .min(Comparator.naturalOrder())
+                .orElse(Lsn.ZERO);
+    }
+
+    /**
+     * Starts writing the note that describes this site's topology on the primary, if the note is
+     * outdated. Returns true if no write is needed, or if the primary does not respond.
+     */
+    private boolean writeNoteIfOutdated(Topology topology, SiteSnapshot sight, NodeAccess access) {
+        Map<String, Rejoin.How> cures = new TreeMap<>();
+        astray.forEach((node, found) -> cures.put(node, found.cure()));
+        Optional<SiteNodeState> primary = sight.of(topology.primary());
+        Optional<SiteNote.Serving> told =
+                primary.flatMap(look -> look.note(SiteNote.Serving.class));
+        if (primary.isEmpty()
+                || told.filter(
+                                note ->
+                                        note.astray().equals(cures)
+                                                && Notes.equalAsJson(note.topology(), topology))
+                        .isPresent()) {
+            return true;
+        }
+        site.runInBackground(
+                "note",
+                SOON,
+                () -> {
+                    try (Session session = site.looks().open(topology.primary())) {
+                        if (told.isEmpty()) {
+                            session.query(Notes.TABLES, NodePoller.PATIENCE);
+                        }
+                        Notes.write(
+                                session,
+                                new SiteNote.Serving(
+                                        topology, cures, findFork(session, topology, access)),
+                                NodePoller.PATIENCE);
+                        SiteSlots.recreateRemoteSlots(
+                                session, topology.epoch(), site.spec().remoteNodes());
+                    }
+                });
+        return false;
+    }
+
+    /**
+     * Returns the fork at which this site's WAL diverged from the other site's, or null if there is
+     * none. This is the first timeline switch after the other site's newest marker: the promotion
+     * that made this site active, or an earlier one.
+     */
+    private @Nullable Fork findFork(Session primary, Topology topology, NodeAccess access)
+            throws NodeException {
+        String marked =
+                primary.query(
+                                "select max(lsn)::text from pgbaton.epoch where node in "
+                                        + Sql.literals(
+                                                site.spec().remoteNodes().stream()
+                                                        .map(ClusterSpec.Node::name)
+                                                        .toList()),
+                                NodePoller.PATIENCE)
+                        .single();
+        if (marked == null || topology.timeline() == 1) {
+            return null;
+        }
+        try (Session replication = access.openReplication(topology.primary())) {
+            Rows file =
+                    replication.query(
+                            "TIMELINE_HISTORY " + topology.timeline(), NodePoller.PATIENCE);
+            return TimelineHistory.parse(
+                            topology.timeline(), String.valueOf(file.get(0, "content")))
+                    .switches()
+                    .stream()
+                    .filter(change -> change.at().compareTo(Lsn.parse(marked)) > 0)
+                    .findFirst()
+                    .map(change -> new Fork(change.timeline(), change.at(), change.at()))
+                    .orElse(null);
+        }
+    }
+
+    private void send(NodeAccess access, Topology topology, String node, Lsn at) {
+        NotRepointed objection = new FollowerRepair(access, topology).repair(node);
+        if (objection == null && needsRemovedWal(node, topology.primary())) {
+            objection =
+                    new NotRepointed(
+                            "needs WAL that " + topology.primary() + " does not have",
+                            Rejoin.How.RECLONED);
+        }
+        if (objection != null && objection.requiredRepair() != null) {
+            astray.put(node, new DivergedNode(topology.epoch(), objection.requiredRepair(), at));
+        }
+        String outcome = objection == null ? "repointed to " + topology.primary() : objection.why();
+        if (!outcome.equals(logged.put(node, outcome))) {
+            LOG.infof("repair of remote standby node=%s result=%s", node, outcome);
+        }
+    }
+
+    /**
+     * Returns whether a remote standby needs WAL that the primary no longer has. Returns false if
+     * the check fails, so that no node is re-cloned without proof.
+     */
+    private boolean needsRemovedWal(String node, String primary) {
+        try (Session standby = site.looks().open(node);
+                Session source = site.looks().open(primary)) {
+            return SiteSlots.needsRemovedWal(standby, source);
+        } catch (NodeException e) {
+            LOG.debugf("failed to check for missing WAL node=%s cause=%s", node, e.getMessage());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.pgbaton.coordinator.upgrade;
+
+import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.spec.ClusterSpecReader;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.operations.upgrade.SideSlots;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the inactive side of a major upgrade is still replicating from the active side. If it
+ * is not, the active primary retains WAL until its disk is full.
+ */
+final class InactiveSideWatch {
+
+    private static final String ALERT = "upgrade-behind";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /**
+     * How long apply errors must persist before the alert is raised, so that an error that the next
+     * attempt fixes raises none.
+     */
+    private static final Duration SHORT = Duration.ofSeconds(10);
+
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    /**
+     * How long the inactive side may lag without progress before the alert is raised. Applying a
+     * large transaction takes a long time.
+     */
+    private static final Duration HANGS = Duration.ofMinutes(10);
+
+    /**
+     * How long a node may send no progress report before it counts as stuck. A working node reports
+     * every few seconds.
+     */
+    private static final Duration SILENT = Duration.ofMinutes(2);
+
+    private static final long MUCH = 64L << 20;
+
+    private final DeciderContext decider;
+    private final RecoveryContext context;
+    private final Timers since;
+    private final Alert alert;
+
+    /** The reason why the latest attempt to build the inactive side made no progress. */
+    private volatile String stuck = "";
+
+    /** Whether the last check found a change that the inactive side could not apply. */
+    private volatile boolean complained;
+
+    InactiveSideWatch(DeciderContext decider, RecoveryContext context, Timers since) {
+        this.decider = decider;
+        this.context = context;
+        this.since = since;
+        this.alert = Alert.ofCluster(context, ALERT);
+    }
+
+    /**
+     * Raises the alert if building the inactive side is stuck while the slots for it are retaining
+     * WAL.
+     */
+    void alertIfBuildStuck(MajorUpgrade order, Collection<UpgradeProgress> told) {
+        String now = stuck(order, told);
+        if (!now.isEmpty()) {
+            stuck = now;
+            // Remember the failure for a while: the build is retried constantly, and appears
+            // healthy between failures.
+            since.postpone("stuck lately", SILENT);
+        }
+        boolean lately = !since.isDue("stuck lately");
+        if (since.track("stuck", lately ? order.id() : null).compareTo(LONG) > 0) {
+            open(stuck, order.publisher(), "a growing amount");
+        } else {
+            alert.clear();
+        }
+    }
+
+    private String stuck(MajorUpgrade order, Collection<UpgradeProgress> told) {
+        if (order.copy() == null) {
+            return "";
+        }
+
+        return Stream.concat(
+                        order.retriedFailure().stream(),
+                        told.stream().map(this::stuck).filter(said -> !said.isEmpty()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private String stuck(UpgradeProgress its) {
+        boolean works = its.step() == Step.WORKING || its.step() == Step.COPIED;
+        Duration silent = since.track("silent " + its.node(), works ? its.at() : null);
+        return its.stuck()
+                ? its.node() + " " + its.doing()
+                : silent.compareTo(SILENT) > 0
+                        ? its.node() + " has stopped reporting progress"
+                        : "";
+    }
+
+    /**
+     * Returns whether the last check found an apply error. Rows may then be missing on the inactive
+     * side, because an operator may have skipped the failing change.
+     */
+    boolean hadApplyError() {
+        return complained;
+    }
+
+    /**
+     * Checks the replication to the inactive side, and updates the alert. Returns the upgrade's
+     * record, which marks that side as unusable if WAL that it needs is gone.
+     */
+    MajorUpgrade check(MajorUpgrade order) throws NodeException {
+        SideSlots slots = SideSlots.of(decider.dialer(), context.spec(), order, TIMEOUT);
+        if (slots.lost() || slots.behind() == null) {
+            clearAlert();
+            return order.withInactiveSideLost(
+                    order.publisher()
+                            + " no longer has the WAL that the inactive side needs ("
+                            + slots.lossCause()
+                            + ")");
+        }
+        String trouble = walRetentionReason(order, slots);
+        if (trouble.isEmpty()) {
+            alert.clear();
+        } else {
+            open(trouble, order.publisher(), slots.held());
+        }
+        return order;
+    }
+
+    private void open(String trouble, String publisher, String held) {
+        alert.raise(
+                Severity.CRITICAL,
+                "%s; %s is retaining %s of WAL for the inactive side, and its disk will eventually fill up"
+                        .formatted(trouble, publisher, held));
+    }
+
+    /**
+     * Returns why the primary is retaining WAL for the inactive side, or an empty string unless the
+     * problem has persisted. Apply errors are checked separately, because a failing worker is
+     * restarted repeatedly and appears to be reading.
+     */
+    private String walRetentionReason(MajorUpgrade order, SideSlots slots) {
+        String complaints = complaints(order, slots);
+        complained = !complaints.isEmpty();
+        if (since.track("complaints", complaints.isEmpty() ? null : order.id()).compareTo(SHORT)
+                > 0) {
+            return complaints;
+        }
+        if (since.track("unread", slots.databasesWithoutConsumer().isEmpty() ? null : order.id())
+                        .compareTo(LONG)
+                > 0) {
+            return "%s is not reading changes from %s; start %1$s, or see its log"
+                    .formatted(order.first(), order.publisher());
+        }
+        boolean behind = Objects.requireNonNullElse(slots.behind(), 0L) > MUCH;
+        return since.track("confirmed", behind ? slots.confirmed() : null).compareTo(HANGS) > 0
+                ? "%s has applied no changes from %s for %d minutes; see its log, and check for blocking locks there"
+                        .formatted(order.first(), order.publisher(), HANGS.toMinutes())
+                : "";
+    }
+
+    private String complaints(MajorUpgrade order, SideSlots slots) {
+        try {
+            return slots.readApplyErrors(
+                    decider.dialer(), ClusterSpecReader.readStored(order.file()), order, TIMEOUT);
+        } catch (NodeException e) {
+            // An unreachable inactive side does not read its slots either, which is reported
+            // separately.
+            return "";
+        }
+    }
+
+    /** Resolves the alert, because the inactive side is no longer expected to replicate. */
+    void clearAlert() {
+        alert.clear();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Routine maintenance while the primary is healthy: repairs standbys, adapts the quorum rule, and
- * restarts nodes.
- */
-@NullMarked
-package io.pgbaton.coordinator.upkeep;
-
-import org.jspecify.annotations.NullMarked;

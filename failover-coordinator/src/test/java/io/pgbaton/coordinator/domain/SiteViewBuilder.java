@@ -1,0 +1,115 @@
+package io.pgbaton.coordinator.domain;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Marker;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds one site's view of pg1 to pg3 at site a, and of pg4 and pg5 at site b. By default no node
+ * responds.
+ */
+final class SiteViewBuilder {
+    static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
+
+    private final ClusterSpec spec;
+    private final Map<String, SiteNodeState> looks = new HashMap<>();
+    private final Set<String> refusing = new HashSet<>();
+    private final Set<String> unasked = new HashSet<>();
+
+    SiteViewBuilder(String site, String keys) {
+        this.spec = ClusterFiles.atSite(site, keys);
+    }
+
+    static Topology topology(long number, String primary, String voter) {
+        Epoch epoch = new Epoch(number);
+        return new Topology(
+                epoch,
+                primary,
+                new QuorumRule(epoch, primary, new TreeSet<>(Set.of(voter)), 1),
+                null,
+                1,
+                NOON,
+                "a test");
+    }
+
+    SiteViewBuilder primary(String node, long epoch) {
+        looks.put(node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON));
+        return this;
+    }
+
+    /**
+     * Adds a standby that follows the primary of an epoch, and whose newest heartbeat is {@code
+     * behind} seconds old.
+     */
+    SiteViewBuilder standby(String node, long epoch, String primary, int behind) {
+        looks.put(
+                node,
+                look(
+                        true,
+                        SlotNames.of(new Epoch(epoch), node),
+                        new Marker(new Epoch(epoch), primary, Lsn.ZERO),
+                        NOON.minusSeconds(behind)));
+        return this;
+    }
+
+    /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
+    SiteViewBuilder disconnected(String node, long epoch, String primary) {
+        looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON));
+        return this;
+    }
+
+    SiteViewBuilder refusing(String... nodes) {
+        refusing.addAll(List.of(nodes));
+        return this;
+    }
+
+    SiteViewBuilder unasked(String node) {
+        unasked.add(node);
+        return this;
+    }
+
+    SiteSnapshot now() {
+        return new SiteSnapshot(
+                spec,
+                looks,
+                refusing,
+                unasked,
+                looks.entrySet().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Map.Entry::getKey, node -> node.getValue().promise())));
+    }
+
+    private static SiteNodeState look(
+            boolean standby, @Nullable String slot, Marker marker, Instant heartbeat) {
+        return new SiteNodeState(
+                "7",
+                "100.5",
+                "2.36",
+                new Promise(marker.epoch(), 9),
+                standby,
+                false,
+                false,
+                slot,
+                Lsn.ZERO,
+                heartbeat,
+                marker,
+                null,
+                List.of());
+    }
+}

@@ -1,0 +1,95 @@
+package io.pgbaton.gateway.store;
+
+import io.pgbaton.cluster.store.EtcdCache;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.Store.RawEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An in-memory cache of all of pgbaton's etcd keys, so that the load on etcd does not depend on the
+ * number of clients. While etcd is unreachable, the cache keeps its last state and {@link
+ * #isReachable} returns false.
+ */
+public final class EtcdMirror implements AutoCloseable {
+
+    private static final Duration LIST_EVERY = Duration.ofSeconds(30);
+
+    private final Store store;
+    private final EtcdCache replica;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+
+    private record Listener(String prefix, Runnable action) {
+
+        boolean hears(EtcdCache.ChangeBatch news) {
+            return news.changes().stream().anyMatch(change -> change.path().startsWith(prefix));
+        }
+    }
+
+    public EtcdMirror(Store store) {
+        this.store = store;
+        this.replica =
+                new EtcdCache(
+                        store,
+                        Key.ROOT,
+                        new EtcdCache.Listener() {
+
+                            @Override
+                            public void changed(EtcdCache.ChangeBatch news) {
+                                listeners.stream()
+                                        .filter(listener -> listener.hears(news))
+                                        .forEach(listener -> listener.action().run());
+                            }
+
+                            @Override
+                            public void polled() {
+                                listeners.forEach(listener -> listener.action().run());
+                            }
+                        });
+    }
+
+    /** Starts reading etcd in the background. Does not block, even if etcd is unreachable. */
+    public void start() {
+        replica.startSyncing(LIST_EVERY);
+    }
+
+    /**
+     * Registers an action to run whenever a key with this prefix may have changed. The action must
+     * not block.
+     */
+    public void onChange(String prefix, Runnable action) {
+        listeners.add(new Listener(prefix, action));
+    }
+
+    /** Returns whether all keys have been read at least once. */
+    public boolean loaded() {
+        return replica.loaded();
+    }
+
+    /** Returns whether etcd is currently reachable. */
+    public boolean isReachable() {
+        return replica.isReachable();
+    }
+
+    /** Returns the cached entries with this prefix, sorted by path. */
+    public List<RawEntry> entriesWithPrefix(String prefix) {
+        return replica.entriesUnder(prefix);
+    }
+
+    @Nullable RawEntry at(String path) {
+        return replica.entryAt(path).orElse(null);
+    }
+
+    /** Returns a read-only {@link Store} that is backed by this cache. */
+    public Store view() {
+        return new MirroredStore(this, store);
+    }
+
+    @Override
+    public void close() {
+        replica.close();
+    }
+}

@@ -1,0 +1,35 @@
+package io.pgbaton.gateway.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.subscription.Cancellable;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StreamLimiterTest {
+
+    private final StreamLimiter followers = new StreamLimiter();
+
+    @Test
+    void shouldServeNoMoreThanItsLimitAtATime() {
+        // Given
+        List<Cancellable> streams = new ArrayList<>();
+        for (int i = 0; i < StreamLimiter.MOST; i++) {
+            streams.add(follow());
+        }
+
+        // When, Then
+        assertThatExceptionOfType(Problem.class)
+                .isThrownBy(this::follow)
+                .satisfies(problem -> assertThat(problem.status()).isEqualTo(503));
+        streams.getFirst().cancel();
+        assertThat(follow()).isNotNull();
+    }
+
+    private Cancellable follow() {
+        return followers.admit(Multi.createFrom().nothing()).subscribe().with(item -> {});
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Submits operators' requests to the control plane through etcd: validates them, stores them, and
- * waits for their results.
- */
-@NullMarked
-package io.pgbaton.operations.orders;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,268 @@
+package io.pgbaton.operations.requests;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.Restoration.State;
+import io.pgbaton.cluster.domain.RestoreProgress;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.AppliedPool;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.Versioned;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Requests an in-place point-in-time recovery (PITR) of a cluster on its own nodes. */
+public final class RestoreRequests {
+
+    /** The method to use instead if Patroni manages the cluster. */
+    private static final String INSTEAD =
+            "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/backups.md)";
+
+    private final RequestClient<Restoration> orders;
+
+    /**
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
+     */
+    public RestoreRequests(Store store, String cluster, InstantSource clock) {
+        this.orders =
+                new RequestClient<>(
+                        store,
+                        cluster,
+                        clock,
+                        Key.restoration(cluster),
+                        "restore",
+                        "or cancel it with pgbaton restore --cancel",
+                        known -> !known.hasEnded(),
+                        ChronoUnit.FOREVER.getDuration());
+    }
+
+    /**
+     * The operator's parameters for an in-place restore.
+     *
+     * @param until the recovery target time; null to recover to the end of the WAL archive
+     * @param source the node that restores from the backup repository; null for the primary
+     * @param gone the nodes that the author confirms are no longer running
+     * @param discard whether the old data may be deleted if there is no disk space for both copies
+     */
+    public record RestoreParameters(
+            String author,
+            @Nullable Instant until,
+            @Nullable String source,
+            Set<String> gone,
+            boolean discard) {
+
+        public RestoreParameters {
+            gone = Set.copyOf(gone);
+        }
+    }
+
+    /**
+     * Builds and validates a restore request without storing it.
+     *
+     * @throws RequestFailedException if the restore is not possible
+     */
+    public Restoration plan(ClusterSpec spec, RestoreParameters wish) {
+        RunByPatroni.refuseIfPatroni(spec, INSTEAD);
+        SiteRequests.refuseIfTwoSites(spec, "an in-place restore");
+        ClusterSnapshot keys = ClusterSnapshot.read(orders.store(), orders.cluster());
+        Topology topology =
+                keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);
+        List<String> there =
+                spec.nodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> !wish.gone().contains(node))
+                        .toList();
+        requireNodesAccountedFor(spec, topology, wish.gone());
+        String source = source(spec, topology, there, wish.source());
+        Restoration last =
+                keys.get(Key.restoration(keys.cluster())).map(Versioned::value).orElse(null);
+        requireRolledBack(last, keys, wish.gone());
+        int sealed = topology == null ? 0 : topology.timeline();
+        return new Restoration(
+                RequestClient.newRequestId(),
+                wish.author(),
+                orders.now(),
+                wish.until(),
+                Restoration.timelineAt(last, wish.until(), sealed),
+                sealed,
+                source,
+                Restoration.promiseAbove(newest(keys)),
+                wish.gone(),
+                wish.discard(),
+                State.RUNNING,
+                null,
+                last == null ? List.of() : last.detours());
+    }
+
+    /**
+     * Checks that the nodes have rolled back a canceled earlier restore. Otherwise its restored
+     * data would be kept as the old data, and the original data would be lost.
+     */
+    private static void requireRolledBack(
+            @Nullable Restoration last, ClusterSnapshot keys, Set<String> gone) {
+        if (last == null || last.state() != State.CANCELLED || last.discard()) {
+            return;
+        }
+        String nodes =
+                keys.values(Key.restoredPrefix(keys.cluster()), RestoreProgress.class).stream()
+                        .filter(its -> its.order().equals(last.id()))
+                        .filter(its -> its.step() == RestoreProgress.Step.READY)
+                        .map(RestoreProgress::node)
+                        .filter(node -> !gone.contains(node))
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        if (!nodes.isEmpty()) {
+            throw new RequestFailedException(
+                    "the canceled restore has not been rolled back yet on "
+                            + nodes
+                            + "; wait until it is, see pgbaton status");
+        }
+    }
+
+    /**
+     * Checks that every node that could acknowledge a commit is either declared, so that it reports
+     * its own shutdown, or confirmed as gone by the author.
+     */
+    private static void requireNodesAccountedFor(
+            ClusterSpec spec, @Nullable Topology topology, Set<String> gone) {
+        Set<String> known = new TreeSet<>();
+        if (topology != null) {
+            for (QuorumRule rule : topology.rules()) {
+                known.add(rule.primary());
+                known.addAll(rule.voters());
+            }
+        }
+        for (String node : gone) {
+            if (!known.contains(node)) {
+                DeclaredNodes.require(spec, node);
+            }
+        }
+        known.removeAll(gone);
+        known.removeIf(node -> spec.node(node).isPresent());
+        if (!known.isEmpty()) {
+            throw new RequestFailedException(
+                    "%s was a node of %s, but is not in the cluster file; make sure that it is shut down, then pass --gone %s"
+                            .formatted(
+                                    String.join(", ", known),
+                                    spec.name(),
+                                    String.join(",", known)));
+        }
+    }
+
+    private static String source(
+            ClusterSpec spec,
+            @Nullable Topology topology,
+            List<String> there,
+            @Nullable String wanted) {
+        if (wanted != null) {
+            DeclaredNodes.require(spec, wanted);
+            return wanted;
+        }
+        if (topology != null && there.contains(topology.primary())) {
+            return topology.primary();
+        }
+        return spec.nodes().stream()
+                .filter(node -> node.promotable() && there.contains(node.name()))
+                .map(ClusterSpec.Node::name)
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new RequestFailedException(
+                                        "no promotable node is left to become the primary"));
+    }
+
+    private Epoch newest(ClusterSnapshot keys) {
+        String cluster = keys.cluster();
+        Stream<Epoch> pools =
+                orders.store().list(Key.poolsPrefix(cluster)).entries().stream()
+                        .map(
+                                entry ->
+                                        orders.store()
+                                                .read(entry, AppliedPool.class)
+                                                .value()
+                                                .epoch());
+        Stream<Epoch> begun =
+                keys.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
+                        .map(EpochRecord::epoch);
+        Stream<Epoch> restored =
+                keys.get(Key.restoration(cluster)).stream()
+                        .map(order -> order.value().promise().epoch());
+        return Stream.of(pools, begun, restored)
+                .flatMap(epochs -> epochs)
+                .max(Comparator.naturalOrder())
+                .orElse(Epoch.NONE);
+    }
+
+    /**
+     * Stores the restore request in etcd.
+     *
+     * @throws RequestFailedException if another restore is in progress
+     */
+    public Restoration submit(Restoration planned) {
+        return orders.submit(planned);
+    }
+
+    /**
+     * Waits without a time limit for the restore to end, and returns its final state. The restore
+     * continues if the caller stops waiting.
+     *
+     * @param progress called with what the restore is waiting for, whenever that changes
+     * @param sleep waits for the given number of milliseconds
+     */
+    public Restoration await(Restoration asked, Consumer<String> progress, LongConsumer sleep) {
+        AtomicReference<String> told = new AtomicReference<>("");
+        return orders.await(
+                asked,
+                order -> {
+                    String now = order.answer();
+                    if (now != null && !now.equals(told.getAndSet(now))) {
+                        progress.accept(now);
+                    }
+                },
+                order -> order,
+                sleep);
+    }
+
+    /**
+     * Cancels the running restore, so that the nodes return to their previous data.
+     *
+     * @throws RequestFailedException if no restore is running
+     */
+    public Restoration cancel(String author) {
+        return change(order -> order.cancelled("canceled by " + author));
+    }
+
+    /**
+     * Gives the running restore further permissions that it needs in order to continue.
+     *
+     * @param gone the nodes that the author confirms are no longer running
+     * @param discard whether the old data may be deleted if there is no disk space for both copies
+     * @throws RequestFailedException if no restore is running
+     */
+    public Restoration allow(Set<String> gone, boolean discard) {
+        return change(order -> order.withConfirmations(gone, discard));
+    }
+
+    private Restoration change(UnaryOperator<Restoration> change) {
+        return orders.change(found -> found.filter(known -> !known.hasEnded()).map(change));
+    }
+}

@@ -1,0 +1,161 @@
+package io.pgbaton.operations.requests;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteActivationRequest;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.DeclaredFile;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.Versioned;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Submits an operator's requests to the local decider of a cluster with two sites. */
+public final class SiteRequests {
+    private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
+
+    private final RequestClient<SiteActivationRequest> orders;
+
+    /**
+     * Creates a client for one cluster.
+     *
+     * @param clock the source of the requests' timestamps
+     */
+    public SiteRequests(Store store, String cluster, InstantSource clock) {
+        this.orders =
+                new RequestClient<>(
+                        store,
+                        cluster,
+                        clock,
+                        Key.siteTake(cluster),
+                        "site switchover or failover",
+                        "and try again in a minute",
+                        known -> known.waiting() && !known.expired(clock.instant()),
+                        UNTIL_ENDED);
+    }
+
+    /**
+     * Returns the cluster's two sites.
+     *
+     * @throws RequestFailedException if the cluster has only one site
+     */
+    public Sites sites() {
+        return DeclaredFile.of(orders.store(), orders.cluster())
+                .read()
+                .map(ClusterSpec::sites)
+                .orElseThrow(
+                        () ->
+                                new RequestFailedException(
+                                        "the cluster file of %s has no spec.sites; see docs/sites.md for how to add a second site"
+                                                .formatted(orders.cluster())));
+    }
+
+    /**
+     * Requests that this site become the active one, and waits for the request to end.
+     *
+     * @param force the parameters of a forced failover; null for a planned site switchover
+     * @param progress called at each poll after the request has started, with the latest journal
+     * @param sleep waits for the given number of milliseconds
+     * @throws RequestFailedException if the request does not end in time, or another request
+     *     replaces it
+     */
+    public SiteActivationRequest requestActivation(
+            String author,
+            boolean dryRun,
+            SiteActivationRequest.@Nullable Force force,
+            BiConsumer<SiteActivationRequest, Optional<Journal>> progress,
+            LongConsumer sleep) {
+        SiteActivationRequest asked =
+                orders.submit(
+                        SiteActivationRequest.request(
+                                RequestClient.newRequestId(), author, orders.now(), dryRun, force));
+        Key<Journal> journal = Key.recovery(orders.cluster());
+        return orders.await(
+                asked,
+                order ->
+                        progress.accept(
+                                order,
+                                RequestClient.look(orders.store(), journal).map(Versioned::value)),
+                waiting ->
+                        waiting.ended(
+                                SiteActivationRequest.State.REFUSED,
+                                "no coordinator started it in time"),
+                sleep);
+    }
+
+    /**
+     * Records that an operator has dealt with the data directories that this site's nodes saved
+     * when they rejoined. Deletes no files.
+     *
+     * @return the affected rejoin records, as they were before the change
+     */
+    public List<Rejoin> acknowledge() {
+        Store store = orders.store();
+        List<Rejoin> seen = new ArrayList<>();
+        for (Store.RawEntry entry : store.list(Key.rejoinsPrefix(orders.cluster())).entries()) {
+            Versioned<Rejoin> found = store.read(entry, Rejoin.class);
+            Rejoin rejoin = found.value();
+            if (rejoin.kept() != null) {
+                if (ConfirmedWrite.commit(
+                                store,
+                                Change.replace(
+                                        Key.rejoin(orders.cluster(), rejoin.epoch(), rejoin.node()),
+                                        found,
+                                        rejoin.acknowledged()))
+                        .isEmpty()) {
+                    throw new RequestFailedException(
+                            "the rejoin record of "
+                                    + rejoin.node()
+                                    + " was changed concurrently; try again");
+                }
+                seen.add(rejoin);
+            }
+        }
+        return seen;
+    }
+
+    /**
+     * Refuses an operation that does not support a second site.
+     *
+     * @param what the operation's name in the error message
+     * @throws RequestFailedException if the cluster has two sites
+     */
+    public static void refuseIfTwoSites(ClusterSpec spec, String what) {
+        if (spec.sites() != null) {
+            throw new RequestFailedException(
+                    "%s has two sites, but %s supports only one; remove the second site first, and add it again afterwards (docs/sites.md)"
+                            .formatted(spec.name(), what));
+        }
+    }
+
+    /**
+     * Refuses an operation that only the active site can perform.
+     *
+     * @throws RequestFailedException if this is the standby site
+     */
+    static void requireActiveSite(Store store, String cluster, String what) {
+        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
+        ClusterSpec spec = keys.declaredFile().readIfParsable().orElse(null);
+        Sites sites = spec == null ? null : spec.sites();
+        if (spec != null
+                && sites != null
+                && keys.get(Key.topology(cluster))
+                        .filter(topology -> spec.isRemote(topology.value().primary()))
+                        .isPresent()) {
+            throw new RequestFailedException(
+                    "site %s is the standby site, but %s can run only at the active site; connect to the etcd of site %s (--etcd)"
+                            .formatted(sites.here(), what, sites.other()));
+        }
+    }
+}

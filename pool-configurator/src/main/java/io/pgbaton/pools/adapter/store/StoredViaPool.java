@@ -1,0 +1,53 @@
+package io.pgbaton.pools.adapter.store;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.store.AppliedPool;
+import io.pgbaton.cluster.store.EtcdCache;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.pools.reconcile.ViaPool;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows, in etcd, the applied epoch of the pool through which another pool routes. The record is
+ * also polled every second, because clients may be waiting for it.
+ */
+public final class StoredViaPool implements ViaPool {
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final Store store;
+    private final Key<AppliedPool> key;
+    private volatile @Nullable EtcdCache replica;
+
+    public StoredViaPool(Store store, Key<AppliedPool> key) {
+        this.store = store;
+        this.key = key;
+    }
+
+    @Override
+    public void follow(Consumer<Epoch> led) {
+        EtcdCache followed = new EtcdCache(store, key.path(), news -> tell(led));
+        replica = followed;
+        followed.startSyncing(LOOK);
+    }
+
+    private void tell(Consumer<Epoch> led) {
+        EtcdCache followed = replica;
+        if (followed != null) {
+            followed.entryAt(key.path())
+                    .map(entry -> store.read(entry, AppliedPool.class).value().epoch())
+                    .ifPresent(led);
+        }
+    }
+
+    @Override
+    public void close() {
+        EtcdCache followed = replica;
+        if (followed != null) {
+            followed.close();
+        }
+    }
+}
