@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.pgbaton</groupId>
   <artifactId>pgbaton-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>pgbaton</name>
   <description>High-availability control plane for PostgreSQL</description>
@@ -33,6 +33,9 @@
   </modules>
 
   <properties>
+    <!-- The version of pgbaton. Change it with release/set-version.sh, which also updates the files that cannot read it from here. -->
+    <revision>0.5.0-SNAPSHOT</revision>
+
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -340,7 +343,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>pgbaton builds with JDK 25 or later; ./pgbaton brings one.</message>
+                  <message>pgbaton needs JDK 25 or later. Set JAVA_HOME to such a JDK.</message>
                 </requireJavaVersion>
                 <bannedDependencies>
                   <excludes>
@@ -359,7 +362,7 @@
 
   <profiles>
     <profile>
-      <!-- -Dquick: a fast local build; CI never sets it. -->
+      <!-- -Dquick: a fast build without static checks and unit tests. -->
       <id>quick</id>
       <activation>
         <property>
@@ -368,7 +371,6 @@
       </activation>
       <properties>
         <units.skip>true</units.skip>
-        <skipITs>true</skipITs>
       </properties>
     </profile>
     <profile>

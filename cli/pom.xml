@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pgbaton-cli</artifactId>
   <description>The pgbaton command</description>
@@ -60,6 +60,16 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- Maven inserts the project's version. -->
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pgbaton-events</artifactId>
   <description>The public event API: event records, topics, codec, JSON Schemas and AsyncAPI. Plain Java 17, no framework</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pgbaton-failover-coordinator</artifactId>
   <description>Service: detects a failed primary, and carries out failovers, switchovers and rejoins</description>

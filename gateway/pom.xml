@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.pgbaton</groupId>
     <artifactId>pgbaton-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>pgbaton-gateway</artifactId>
   <description>Service: API, console, event subscription and alert webhooks; it only reads</description>

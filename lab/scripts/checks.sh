@@ -39,7 +39,7 @@ playbooks() {
 
 maven() { "$copy/pgbaton" mvn -B -Dstyle.color=never "$@"; }
 
-code() { maven --fail-at-end -DskipITs "$@" verify; }
+code() { maven --fail-at-end "$@" verify; }
 
 archive() { "$copy/pgbaton" toolbox unshare --net release/archive-test.sh "$copy/target/packages"; }
 

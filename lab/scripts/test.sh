@@ -61,7 +61,7 @@ setsid --wait timeout --kill-after=60 "$(time_left)" "$here/lab/scripts/checks.s
 checks=$!
 trap 'kill $checks 2>/dev/null' EXIT
 trap 'exit 130' INT TERM
-in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -DskipITs=false -pl lab -am "${of_labs[@]+"${of_labs[@]}"}" verify 2>&1 |
+in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -Plab -pl lab -am "${of_labs[@]+"${of_labs[@]}"}" verify 2>&1 |
     grep --line-buffered -vE 'Download(ing|ed) from|^\[INFO\] *$|^Progress '
 status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi

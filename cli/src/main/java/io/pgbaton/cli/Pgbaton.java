@@ -32,7 +32,7 @@ import picocli.CommandLine.ScopeType;
  */
 @Command(
         name = "pgbaton",
-        version = "pgbaton 0.1.0",
+        versionProvider = Version.class,
         synopsisSubcommandLabel = "COMMAND",
         header = "Manage highly available PostgreSQL clusters.",
         description = {
