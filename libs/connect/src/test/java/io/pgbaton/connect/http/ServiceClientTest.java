@@ -67,10 +67,11 @@ class ServiceClientTest {
 
     @Test
     void shouldReportThatTheServerDoesNotUseTls() throws IOException {
-        String address = serve(HttpServer.create());
-
-        assertThat(refusal("https://" + address, null, null))
-                .isEqualTo("does not use TLS; remove https:// from its address");
+        // Not the JDK's HttpServer, which may wait for a line end instead of answering a handshake.
+        try (RudeServer plain = new RudeServer(RudeServer.Manner.STOPS_IN_THE_BODY)) {
+            assertThat(refusal("https://" + plain.address(), null, null))
+                    .isEqualTo("does not use TLS; remove https:// from its address");
+        }
     }
 
     @Test
