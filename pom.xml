@@ -60,6 +60,7 @@
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
     <dependency-plugin.version>3.8.1</dependency-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
+    <flatten-plugin.version>1.7.3</flatten-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <pitest-plugin.version>1.25.9</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -354,6 +355,24 @@
                 </bannedDependencies>
               </rules>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Resolves the property "revision" in the poms that are installed, so that other builds can depend on them. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

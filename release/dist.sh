@@ -1,11 +1,6 @@
 # Builds a release in target/dist: native executables, packages, images, and their checksums.
 # shellcheck shell=bash
 
-# Prints the version in pom.xml: 0.1.0 for a release, 0.1.0-SNAPSHOT before it.
-project_version() {
-    sed -nE 's,^ *<version>([^<]+)</version>.*,\1,p; T; q' "$here/pom.xml"
-}
-
 # dist [--jars] [--tag TAG]
 dist() {
     local jars='' version
@@ -17,7 +12,7 @@ dist() {
         --jars) jars=1 ;;
         --tag)
             [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is not a release version." \
-                "Remove -SNAPSHOT from the version in all pom.xml files, commit, and tag that commit."
+                "Run release/set-version.sh ${version%-SNAPSHOT}, commit, and tag that commit."
             [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "The tag must be v$version."
             shift
             ;;
@@ -29,7 +24,7 @@ dist() {
         "Start Docker, or package the services as jars: ./pgbaton dist --jars"
     cd -- "$here" || exit
     rm -rf target/dist
-    check_versions "${version%-SNAPSHOT}"
+    check_versions "$version"
     # Packages and images use any native executable that is newer than the jars, so remove those of earlier runs.
     rm -f -- */target/pgbaton-*-runner
     native_sources
@@ -39,13 +34,14 @@ dist() {
     gather "$jars"
 }
 
-# Checks the versions that are hard-coded in the command and the image tags. Running the command also builds the project.
+# Checks that the manifests, the Ansible collection, the changelog and the command have the given version.
 check_versions() {
     local said
+    release/set-version.sh --check
+    # Running the command in the toolbox also builds the project.
+    ensure_toolbox
     said=$(./pgbaton --version)
-    [[ $said == "pgbaton $1" ]] || die "pom.xml has the version $1, but the command reports '$said'." "Update the version in Pgbaton.java in the cli module."
-    grep -qxF "version=$1" release/images.sh || die "pom.xml has the version $1, but the images have a different one." \
-        "Update the version in release/images.sh and in k8s/."
+    [[ $said == "pgbaton $1" ]] || die "pom.xml has the version $1, but the command reports '$said'." "Delete cli/target, and run the command again."
 }
 
 # Runs the native build up to the GraalVM step. This reveals problems that prevent a native build, even with --jars.

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# images.sh CHECKOUT: builds container images from the toolbox's packages and the build output, as one archive for `docker load`, `ctr
+# images.sh CHECKOUT TAG: builds container images from the toolbox's packages and the build output, as one archive for `docker load`, `ctr
 # images import` or `skopeo copy`. Runs in the toolbox; needs no network, registry or container engine.
 set -euo pipefail
 cd -- "$1"
 # shellcheck source=release/built.sh
 . release/built.sh
 
-version=0.1.0
+version=$2
 out=target/images
 work=$out/work
 # Make layers reproducible: the same content always gives the same bytes.

@@ -1,4 +1,4 @@
-# Builds a release of pgbaton from a tag, as a draft for a maintainer to publish. See docs/pipelines.md.
+# Builds a release of pgbaton from a tag, and publishes its packages, images and archives. See docs/pipelines.md.
 name: release
 
 on:
@@ -30,18 +30,31 @@ jobs:
       - uses: actions/upload-artifact@v4
         with: { name: dist, path: target/dist, if-no-files-found: error, compression-level: 1, retention-days: 7 }
 
-  # A separate job, so that no code downloaded by the build runs with a token that has write access.
-  draft:
+  # A separate job without a checkout, so that nothing that the build downloaded or produced runs with a token that has write access.
+  publish:
     needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
       contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
     steps:
       - uses: actions/download-artifact@v4
         with: { name: dist }
       - run: sha256sum --check --strict SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "pgbaton $GITHUB_REF_NAME" --notes "See CHANGELOG.md." ./*
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
+      - name: Push the images to the repository's container registry
+        run: |
+          skopeo login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          version=${GITHUB_REF_NAME#v}
+          archive=$(echo pgbaton-images-*.tar)
+          for name in pgbaton postgres patroni pgpool pgbouncer etcd kafka; do
+            skopeo copy "docker-archive:$archive:docker.io/pgbaton/$name:$version" "docker://ghcr.io/${GITHUB_REPOSITORY,,}/$name:$version"
+          done
+      # Last, so that a release exists only if its images do.
+      - name: Publish the packages and archives
+        run: |
+          gh release create "$GITHUB_REF_NAME" --verify-tag --title "pgbaton ${GITHUB_REF_NAME#v}" \
+            --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)." ./*

@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: gateway
-          image: pgbaton/pgbaton:0.1.0
+          image: pgbaton/pgbaton:0.5.0
           args: [gateway]
           envFrom:
             - configMapRef: { name: services }

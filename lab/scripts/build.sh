@@ -15,8 +15,8 @@ ensure_built() {
     [[ ! -e $built || -n $(newer_sources "$built") || ! -d $here/lab/target/lib ]] || { exec 8>&-; return; }
     say "building (the first build also downloads the libraries, which takes a few minutes)"
     touch "$built.starting"
-    # Maven never removes copied libraries, so one that is no longer needed would stay on the class path.
-    rm -rf "$here/lab/target/lib" "$here/cli/target/lib"
+    # Maven never removes jars, so an unused library or another version of the command would stay on the class path.
+    rm -rf "$here/lab/target/lib" "$here/cli/target/lib" "$here"/cli/target/pgbaton-cli-*.jar
     forget_removed_sources
     (network=host && cd -- "$here" && enter ./mvnw -B -Dquick -Dstyle.color=never package 8>&-) 2>&1 | tee "$log" | progress ||
         build_failed "$log"

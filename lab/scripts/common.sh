@@ -1,4 +1,4 @@
-# Shared by the entry script's files: messages, directories, and checks of this machine's prerequisites.
+# Shared by the entry script's files: messages, directories, the version, and checks of this machine's prerequisites.
 # shellcheck shell=bash
 
 say() { printf 'pgbaton: %s\n' "$*" >&2; }
@@ -17,6 +17,12 @@ cache=${PGBATON_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/pgbaton}
 # Each checkout has its own directory of runs, so that two checkouts can each run a lab at the same time.
 runs=${PGBATON_RUNS:-$cache/runs}/$(basename -- "$here")-$(printf %s "$here" | cksum | cut -d' ' -f1)
 export PGBATON_RUNS_SEEN_AS=$runs
+
+# Prints the version in pom.xml: 1.2.3 for a release, 1.2.3-SNAPSHOT before it.
+project_version() { sed -nE 's,^ *<revision>([^<]+)</revision>.*,\1,p' "$here/pom.xml"; }
+
+# Prints the tag of the images, which is the version without the suffix -SNAPSHOT.
+image_tag() { project_version | sed 's/-SNAPSHOT$//'; }
 
 require_root() {
     [[ $(uname -s) == Linux ]] || die "the lab needs Linux; this is $(uname -s)." \

@@ -27,8 +27,8 @@ start_cluster() {
     install -D -m 600 "$kubeconfig" "$work/kubeconfig"
     install "$cache/kubernetes/programs/bin/kubectl" "$work/kubectl"
     PGBATON_TEST_KUBE=$(printf '%s\n' nsenter "--mount=/proc/$$/ns/mnt" env "PGBATON_CACHE=$(realpath "$cache")" "$kube")
-    export PGBATON_TEST_KUBE PGBATON_TEST_KUBECONFIG=$work/kubeconfig PGBATON_TEST_KUBECTL=$work/kubectl
-    export PGBATON_TEST_IMAGE=pgbaton/etcd:0.1.0
+    PGBATON_TEST_IMAGE=pgbaton/etcd:$(image_tag)
+    export PGBATON_TEST_KUBE PGBATON_TEST_IMAGE PGBATON_TEST_KUBECONFIG=$work/kubeconfig PGBATON_TEST_KUBECTL=$work/kubectl
 }
 
 # Overrides test-report.sh's function, to count only the reports of this run.

@@ -84,17 +84,51 @@ should_have_a_checksum_of_each_file_of_a_release() {
     done
 }
 
+should_publish_each_image_of_a_release() {
+    needs jq
+    # When
+    local built
+    built=$(tar -xOf "$here"/target/dist/pgbaton-images-*.tar manifest.json | jq -r '.[].RepoTags[0] | capture("/(?<name>[a-z]+):").name' | xargs)
+    # Then
+    says "for name in $built; do" cat "$here/.github/workflows/release.yml"
+}
+
 should_release_only_the_version_that_the_tag_names() {
     # Given
     mkdir lab
     cp -r "$here/lab/scripts" lab/
     cp -r "$here/pgbaton" "$here/release" .
     # When, then
-    echo '<version>1.2.3-SNAPSHOT</version>' >pom.xml
+    echo '<revision>1.2.3-SNAPSHOT</revision>' >pom.xml
     refuses "which is not a release version" ./pgbaton dist --jars --tag v1.2.3
-    echo '<version>1.2.3</version>' >pom.xml
+    echo '<revision>1.2.3</revision>' >pom.xml
     refuses 'The tag must be v1.2.3' ./pgbaton dist --jars --tag v1.2.4
     refuses 'unknown option' ./pgbaton dist --tag v1.2.3 --jar
+}
+
+should_have_the_same_version_in_all_files() {
+    "$here/release/set-version.sh" --check
+}
+
+should_set_the_version_and_report_a_file_that_differs() {
+    # Given
+    mkdir lab ansible
+    cp -r "$here"/lab/{scripts,kubernetes} lab/
+    cp -r "$here"/{release,k8s,pom.xml} .
+    cp "$here/ansible/galaxy.yml" ansible/
+    echo '## Unreleased (9.8.7)' >CHANGELOG.md
+    # When
+    release/set-version.sh 9.8.7
+    # Then
+    says '<revision>9.8.7</revision>' cat pom.xml
+    says 'version: 9.8.7' cat ansible/galaxy.yml
+    [[ $(grep -rhoE 'pgbaton/[a-z]+:[0-9][0-9.]*' k8s lab/kubernetes | cut -d: -f2 | sort -u) == 9.8.7 ]]
+    refuses "must have the heading '## 9.8.7 - YYYY-MM-DD'" release/set-version.sh --check
+    echo '## 9.8.7 - 2030-01-31' >CHANGELOG.md
+    release/set-version.sh --check
+    sed -i 's/:9.8.7$/:9.8.6/' k8s/base/etcd.yaml
+    refuses 'have another one: k8s/base/etcd.yaml' release/set-version.sh --check
+    refuses 'expected a version' release/set-version.sh v9.8.7
 }
 
 should_unpack_no_command_with_another_checksum() {

@@ -30,7 +30,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: kafka
-          image: pgbaton/kafka:0.1.0
+          image: pgbaton/kafka:0.5.0
           env:
             - { name: KAFKA_ADVERTISED, value: "kafka:9092" }
           ports:

@@ -104,13 +104,13 @@ class ObjectsTest {
               labelSelector: { matchLabels: { app.kubernetes.io/name: health-monitor } }
             """;
 
-    /** The Kustomize component that {@code ./pgbaton images} writes, with a different tag. */
+    /** The Kustomize component that {@code ./pgbaton images} writes, for one image only. */
     private static final String IMAGES =
             """
             apiVersion: kustomize.config.k8s.io/v1alpha1
             kind: Component
             images:
-              - { name: pgbaton/pgbaton, newTag: 0.1.0 }
+              - { name: pgbaton/kafka, newTag: test }
             """;
 
     private static final String IMAGE = "/containers/0/image";
