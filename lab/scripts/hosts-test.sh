@@ -49,7 +49,7 @@ begin_load() {
 
 end_load() {
     kill -0 $load 2>/dev/null || fail "the clients exited early: $(tail -n 5 "$hosts/load")"
-    pkill -f "$hosts/load.sql"
+    pkill --pgroup 0 -f "$hosts/load.sql"
     wait $load || :
     ! grep -qE 'aborted|[1-9][0-9]* failed' "$hosts/load" || fail "a client's statement failed: $(tail -n 5 "$hosts/load")"
 }
@@ -176,7 +176,7 @@ lose_primary_under_load() {
     await_writes
     pgbaton hosts kill "$(primary db1)"
     await_writes
-    pkill -f 'insert into written'
+    pkill --pgroup 0 -f 'insert into written'
     wait $load || :
     sql 'select id from written' | sort >"$hosts/written"
     [[ -z $(sort "$hosts/acknowledged" | comm -23 - "$hosts/written") ]] || fail "an acknowledged write was lost"

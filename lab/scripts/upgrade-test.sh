@@ -16,11 +16,11 @@ fail() {
     say "upgrade: $1"
     exit 1
 }
-stop_client() { pkill -f 'insert into written values' || :; }
+stop_client() { pkill --pgroup 0 -f 'insert into written values' || :; }
 end() {
     stop_client
     older lab down >/dev/null 2>&1 || :
-    pkill -f "$before/after/" || :
+    pkill --pgroup 0 -f "$before/after/" || :
 }
 
 # Runs this checkout's pgbaton command in the older version's lab.
@@ -30,21 +30,25 @@ newer() {
 
 # replace INSTANCE: stops a service cleanly, and starts this checkout's version of it with the same settings.
 replace() {
-    local instance=$1 pid word log=$results/$1.log words=()
+    local instance=$1 pid neighbor word log=$results/$1.log words=()
     pid=$(service "$instance")
+    # A process of the same lab, whose namespaces the new service joins.
+    neighbor=$(pgrep --ns "$pid" --nslist net -x -n etcd)
     while IFS= read -r -d '' word; do
         [[ $word == *aot* || $word == *cds* || $word == -XX:AOT* ]] || words+=("$(sed -E "s|$before/([a-z-]+)/target/quarkus-app|$before/after/\1|" <<<"$word")")
     done <"/proc/$pid/cmdline"
     : >"$log"
     kill "$pid"
     tail --pid="$pid" -f /dev/null
-    nsenter --target "$(pgrep -x -n etcd)" --net --mount --root --wd "${words[@]}" >>"$log" 2>&1 &
+    nsenter --target "$neighbor" --net --mount --root --wd "${words[@]}" >>"$log" 2>&1 &
     grep -q -m 1 'started in' <(timeout 120 tail -n +1 -f "$log") || fail "$instance did not start: $(tail -n 3 "$log")"
 }
 
+# service INSTANCE: prints the process ID of that service in this test's lab.
 service() {
     local pid
     for pid in $(pgrep -x java); do
+        grep -qsaF -- "$before/" "/proc/$pid/cmdline" || continue
         ! tr '\0' '\n' <"/proc/$pid/cmdline" | grep -qx -- "-Dpgbaton.instance=$1" || echo "$pid"
     done
 }
