@@ -13,7 +13,7 @@ here=$1 begun=$2 which=${3-}
 . "$here/lab/scripts/long-tests.sh"
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
-[[ -z $which || $which == all ]] || die "test $which: unknown argument; use 'test', 'test kubernetes' or 'test all'." "To test one module: ./pgbaton mvn -pl MODULE -am verify"
+[[ -z $which || $which == all ]] || die "test $which: unknown argument; use 'test', 'test kubernetes' or 'test all'." "To test one module: ./mvnw -pl MODULE -am verify"
 # The time limit for the whole run.
 minutes=${PGBATON_TEST_MINUTES:-75}
 [[ $minutes =~ ^[1-9][0-9]{0,4}$ ]] || die "PGBATON_TEST_MINUTES=$minutes: this must be a number of minutes, such as 75."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# trouble-test.sh CHECKOUT: tests the entry script's error messages, and its cleanup after Ctrl-C. Each case must exit with a nonzero
-# status, say what failed, where, and what to do, and leave no mounts, processes or partial files behind.
+# trouble-test.sh CHECKOUT: tests the entry script's error messages, its use without root, and its cleanup after Ctrl-C. Each error must
+# give a nonzero exit status, say what failed, where, and what to do, and leave no mounts, processes or partial files behind.
 # Prints "N passed, M failed" to standard output at the end. Needs root.
 set -uo pipefail
 here=$1
@@ -39,6 +39,40 @@ nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups env "HOME=$work/nobod
 expect "no root and no container tool" \
     "this command needs root on |Run it as root: sudo $work/door/pgbaton|Docker or Podman|--privileged" \
     "${nobody[@]}" "$work/door/pgbaton" demo
+
+# A checkout that the user cannot write to, with a fake Maven and a fake JDK. The fake java prints its arguments, and exits with status 3.
+clone=$work/clone
+cp -r -- "$work/door" "$clone"
+mkdir -p "$clone"/{.mvn,share,lab/broker,{events,libs/cluster,cli}/src/main} "$work"/{nobody,jdk{17,25}/bin}
+touch "$clone"/{.,cli,lab/broker,libs/cluster}/pom.xml
+printf '#!/bin/sh\necho "[INFO] Building pgbaton-cli"\nmkdir -p cli/target/lib && touch cli/target/pgbaton-cli-1.jar\n' >"$clone/mvnw"
+for version in 17 25; do
+    echo "JAVA_VERSION=\"$version.0.1\"" >"$work/jdk$version/release"
+    printf '#!/bin/sh\necho "java %s $*"\nexit 3\n' $version | tee "$work/jdk$version/bin/java" >"$work/jdk$version/bin/javac"
+done
+# Hide this machine's JDKs and micromamba from the copy.
+sed -i "s,/usr/lib/jvm/\*,,; s,command -v \(javac\|micromamba\),false," "$clone/lab/scripts/command.sh"
+chmod -R a+rX "$work"
+chmod a+x "$clone/mvnw" "$work"/jdk*/bin/*
+chown 65534 "$work/nobody"
+check_with() { "${nobody[@]}" "JAVA_HOME=$work/$1" "$clone/pgbaton" check -h db1; }
+first_line_of() { "$@" 2>&1 | sed -n 1p; }
+
+expect "no root and only an old JDK" \
+    "needs JDK 25 or later|set JAVA_HOME|sudo $clone/pgbaton" \
+    check_with jdk17
+expect "check without root builds the command and runs it" \
+    "build: pgbaton-cli|java 25 |io.pgbaton.cli.Main check -h db1" \
+    check_with jdk25
+expect "check without root does not build unchanged sources again" \
+    "io.pgbaton.cli.Main check -h db1" \
+    first_line_of check_with jdk25
+printf '#!/bin/sh\necho "[ERROR] Could not transfer artifact"\nexit 1\n' >"$clone/mvnw"
+expect "check without root builds changed sources, and has no network" \
+    "the build failed|Check the network connection|Full log: $work/nobody/.cache/pgbaton/command/" \
+    check_with jdk25
+[[ -z $(find "$work/nobody" -name 'sources.*') ]] ||
+    { failed=$((failed + 1)) && echo "trouble-test: check without root: a copy of the sources was left behind" >&2; }
 
 # Simulate a machine with few tools. The entry script adds the sbin directories to PATH, so remove that line from the copy.
 mkdir -p "$work/few"
