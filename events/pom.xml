@@ -69,6 +69,24 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Installs a pom without a parent or properties, so that other projects can depend on this module. Not in the parent pom,
+             because Quarkus cannot resolve the property "revision" once the parent is flattened. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <configuration>
+          <flattenMode>oss</flattenMode>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
