@@ -37,7 +37,9 @@ public record RunFolder(Path folder) {
      * "ext2/ext3" for that whole family, or "tmpfs" for memory.
      */
     public static String fileSystem() {
-        return Commands.run("stat", "--file-system", "--format=%T", RUNS.toString()).strip();
+        // Outside the toolbox, as in unit tests, the directory may not exist.
+        Path existing = Files.exists(RUNS) ? RUNS : RUNS.getRoot();
+        return Commands.run("stat", "--file-system", "--format=%T", existing.toString()).strip();
     }
 
     /** Creates the directory for a new run. */

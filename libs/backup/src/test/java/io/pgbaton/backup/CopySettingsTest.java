@@ -3,7 +3,6 @@ package io.pgbaton.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,8 +16,7 @@ class CopySettingsTest {
     @Test
     void shouldFitMaxWalSizeToLargeSegments(@TempDir Path folder) throws IOException {
         // Given
-        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
-        ServerPrograms programs = ServerPrograms.of(folder);
+        ServerPrograms programs = InstalledPostgres.orSkip();
         CopyOwner.chown(folder);
         Path data = folder.resolve("data");
         Program.Result made =

@@ -20,8 +20,7 @@ class CopyVerifierTest {
     void shouldDetectATableWhoseFileIsMissing(String option, @TempDir Path folder)
             throws IOException {
         // Given
-        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
-        ServerPrograms programs = ServerPrograms.of(folder);
+        ServerPrograms programs = InstalledPostgres.orSkip();
         CopyOwner.chown(folder);
         Path data = folder.resolve("data");
         Program.Result made =

@@ -1,0 +1,18 @@
+package io.pgbaton.backup;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+/** Finds PostgreSQL for the unit tests that run its programs. */
+final class InstalledPostgres {
+
+    private InstalledPostgres() {}
+
+    /** Returns the programs of PostgreSQL 17, or skips the test if they are not installed. */
+    static ServerPrograms orSkip() {
+        try {
+            return ServerPrograms.ofVersion("17");
+        } catch (BackupTrouble e) {
+            return abort("PostgreSQL 17 is not installed; ./pgbaton test runs this test");
+        }
+    }
+}
