@@ -88,9 +88,11 @@ image() {
     )
     sum=$(printf %s "$config" | sha256sum)
     printf %s "$config" >"$work/archive/${sum%% *}.json"
-    # Two tags: one unique to the content, so that a changed image is rolled out, and the plain version for manual use.
+    # The first tag is unique to the content, so that a changed image is rolled out. The plain version is for manual use. The manifests of
+    # versions 0.1.0 to 0.4.0 all name the tag 0.1.0, and must keep working with this archive.
     tag=$version-${sum:0:12}
-    manifest+=",{\"Config\":\"${sum%% *}.json\",\"RepoTags\":[\"docker.io/pgbaton/$name:$tag\",\"docker.io/pgbaton/$name:$version\"]"
+    manifest+=",{\"Config\":\"${sum%% *}.json\",\"RepoTags\":[\"docker.io/pgbaton/$name:$tag\",\"docker.io/pgbaton/$name:$version\""
+    manifest+=",\"docker.io/pgbaton/$name:0.1.0\"]"
     manifest+=",\"Layers\":[${paths#,}]}"
     printf '  - { name: pgbaton/%s, newTag: %s }\n' "$name" "$tag" >>"$work/tags"
     say "pgbaton/$name:$tag"
