@@ -210,6 +210,11 @@ final class LabStart {
                 server.isInfrastructure() ? OFTEN : SELDOM,
                 () -> {
                     if (!process.isAlive()) {
+                        // pgbaton may restart a returning old primary before it was seen to be
+                        // ready.
+                        if (server instanceof PostgresServer && process.exitValue() == 0) {
+                            return true;
+                        }
                         throw died(server, log);
                     }
                     return stopped || server.ready();
