@@ -11,7 +11,7 @@ final class InstalledPostgres {
     static ServerPrograms orSkip() {
         try {
             return ServerPrograms.ofVersion("17");
-        } catch (BackupTrouble e) {
+        } catch (BackupException e) {
             return abort("PostgreSQL 17 is not installed; ./pgbaton test runs this test");
         }
     }
