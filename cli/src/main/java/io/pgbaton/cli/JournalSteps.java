@@ -4,12 +4,26 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Prints the pre-flight checks of an operation, and then each step of its journal once. */
 public final class JournalSteps {
 
+    /** Explains the steps that record no detail. The steps' names are also stored and published. */
+    private static final Map<String, String> DESCRIPTIONS =
+            Map.of(
+                    "calm", "running transactions have ended",
+                    "own", "new epoch recorded in etcd",
+                    "prepare", "settings written, but not yet loaded",
+                    "revoking-journaled", "progress recorded in etcd",
+                    "pause", "pools have paused their clients",
+                    "choose", "candidate chosen",
+                    "arm", "replication slots and synchronous_standby_names set",
+                    "sealing-journaled", "progress recorded in etcd",
+                    "mark", "test commit written on the new primary");
+
     private final Pgbaton top;
-    private int told;
+    private int printed;
 
     public JournalSteps(Pgbaton top) {
         this.top = top;
@@ -33,20 +47,24 @@ public final class JournalSteps {
      * Prints the steps that were added since the previous call. Prints nothing with {@code --json}.
      */
     public void printNewSteps(Journal journal) {
-        if (top.json() || journal.steps().size() <= told) {
+        if (top.json() || journal.steps().size() <= printed) {
             return;
         }
-        for (Journal.Step step : journal.steps().subList(told, journal.steps().size())) {
+        for (Journal.Step step : journal.steps().subList(printed, journal.steps().size())) {
             top.out()
                     .println(
                             String.format(
                                     Locale.ROOT,
-                                    "  %8.1f ms  %s%s",
+                                    "  %8.1f ms  %s",
                                     step.tookMillis(),
-                                    step.name(),
-                                    step.detail() == null ? "" : ": " + step.detail()));
+                                    describe(step)));
         }
-        told = journal.steps().size();
+        printed = journal.steps().size();
         top.out().flush();
+    }
+
+    private static String describe(Journal.Step step) {
+        String detail = step.detail() != null ? step.detail() : DESCRIPTIONS.get(step.name());
+        return detail == null ? step.name() : step.name() + ": " + detail;
     }
 }

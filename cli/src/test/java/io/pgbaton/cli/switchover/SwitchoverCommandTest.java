@@ -71,7 +71,7 @@ class SwitchoverCommandTest {
                         """
                         cluster orders: pg1 -> pg2
                           ok  candidate  pg2 streams
-                               7.3 ms  pause
+                               7.3 ms  pause: pools have paused their clients
                         cluster orders: pg2 is primary in epoch 4
                         """);
         assertThat(asked().to()).isEqualTo("pg2");

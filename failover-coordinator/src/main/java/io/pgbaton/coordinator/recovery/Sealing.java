@@ -45,7 +45,7 @@ public final class Sealing {
         return new Hold(
                 Hold.Kind.AFTER_FAILOVER,
                 "pgbaton",
-                "failed over to epoch " + journal.epoch() + "; `pgbaton release` acknowledges it",
+                "failed over to epoch " + journal.epoch(),
                 now,
                 now.plus(block));
     }
