@@ -67,8 +67,8 @@ status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi
 
 # Test the entry script's error messages.
-say "testing the entry script's error handling (no root, no network, no disk space)"
-trouble=$(in_time "the tests of the entry script" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
+say "testing the error messages of ./pgbaton (no root, no network, no disk space)"
+trouble=$(in_time "the tests of ./pgbaton's error messages" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
 read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
 
 say "waiting for the checks and unit tests"

@@ -56,7 +56,7 @@ final class StandbySiteDuties {
 
     /**
      * Resets the monitoring of pgbaton's components when this site becomes the standby site. Alerts
-     * that are already firing are taken over.
+     * that are already firing stay open, and the new monitoring resolves them.
      */
     void resetMonitoring() {
         parts = watch(site);

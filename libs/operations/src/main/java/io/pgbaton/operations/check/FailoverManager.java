@@ -23,7 +23,9 @@ interface FailoverManager {
     Claim wouldFailOver(
             DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes);
 
-    /** Returns the nodes that are registered with the manager. */
+    /**
+     * Returns the nodes that this failover manager, such as Patroni or repmgr, knows as members.
+     */
     default List<ClusterSpec.Node> members() {
         return List.of();
     }
