@@ -13,7 +13,7 @@ copy=$here/target/checks
 ensure_toolbox
 
 # With autogroup scheduling (see sched(7)), a nice value applies only within a session, so set the session's too. Nice 10 leaves about a
-# tenth of a CPU, which is enough for the HTTP unit tests to meet their timeouts.
+# tenth of a CPU.
 echo 10 2>/dev/null >/proc/self/autogroup || :
 renice -n 10 $$ >/dev/null
 

@@ -84,6 +84,7 @@
                 <include>io/pgbaton/cluster/spec/MinimalFile.class</include>
                 <include>io/pgbaton/cluster/store/MemoryStore*.class</include>
                 <include>io/pgbaton/cluster/tls/NewCertificate*.class</include>
+                <include>io/pgbaton/cluster/waiting/*.class</include>
               </includes>
             </configuration>
           </execution>

@@ -59,12 +59,12 @@ class HistoriesTest {
 
     /**
      * Plays histories until a limit is reached or one fails. Returns the failure's description, or
-     * an empty string.
+     * an empty string. The first history is played even if the time is already up.
      */
     private String play() {
         List<World> starts = setups().stream().map(HistoriesTest::start).toList();
         for (long seed = next.getAndIncrement();
-                seed - SEED < HISTORIES && System.nanoTime() < deadline;
+                seed - SEED < HISTORIES && (seed == SEED || System.nanoTime() < deadline);
                 seed = next.getAndIncrement()) {
             World start = starts.get((int) Math.floorMod(seed, starts.size()));
             ModelHistory.End end = ModelHistory.of(start, seed, MOVES);

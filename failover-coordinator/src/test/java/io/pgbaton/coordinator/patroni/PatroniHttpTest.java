@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.patroni;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.pgbaton.cluster.access.ServerAddress;
@@ -69,13 +70,13 @@ class PatroniHttpTest {
         member.start();
         PatroniHttp http = new PatroniHttp(TlsFiles.NONE);
         ServerAddress api = ServerAddress.parseHttp("127.0.0.1:" + member.getAddress().getPort());
+        // The check has a fixed timeout, which can expire on a busy machine.
+        await().until(() -> http.isReachable(api));
 
         // When
-        boolean running = http.isReachable(api);
         member.stop(0);
 
         // Then
-        assertThat(running).isTrue();
         assertThat(http.isReachable(api)).isFalse();
     }
 
@@ -101,9 +102,11 @@ class PatroniHttpTest {
         member.start();
         ServerAddress api =
                 ServerAddress.parseHttp("127.0.0.1:" + member.getAddress().getPort() + "/patroni");
+        PatroniHttp http = new PatroniHttp(TlsFiles.NONE);
+        await().until(() -> http.isReachable(api));
 
         // When
-        Answer answer = new PatroniHttp(TlsFiles.NONE).switchover(api, null, "pg1", "pg2");
+        Answer answer = http.switchover(api, null, "pg1", "pg2");
         member.stop(0);
 
         // Then

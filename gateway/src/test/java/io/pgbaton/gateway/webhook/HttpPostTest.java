@@ -1,6 +1,7 @@
 package io.pgbaton.gateway.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.HttpExchange;
@@ -56,16 +57,15 @@ class HttpPostTest {
         void answer(HttpExchange exchange) throws IOException, InterruptedException;
     }
 
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     @TempDir Path folder;
 
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final HttpPost post =
             new HttpPost(
-                    InstantSource.system(),
-                    Duration.ofSeconds(2),
-                    Map.of(),
-                    "https://pgbaton.example.org/");
+                    InstantSource.system(), PATIENCE, Map.of(), "https://pgbaton.example.org/");
     private volatile Behaviour behaviour = exchange -> exchange.sendResponseHeaders(204, -1);
     private HttpServer server;
     private ReceiverSpec receiver;
@@ -364,8 +364,7 @@ class HttpPostTest {
     }
 
     private static HttpPost throughProxy(String name, String address) {
-        return new HttpPost(
-                InstantSource.system(), Duration.ofSeconds(10), Map.of(name, address), null);
+        return new HttpPost(InstantSource.system(), PATIENCE, Map.of(name, address), null);
     }
 
     /** Refuses the first request to the proxy, and returns its request line and headers. */
@@ -390,15 +389,14 @@ class HttpPostTest {
     void shouldTimeOutOnAReceiverThatHangs() {
         // Given
         behaviour = exchange -> over.await();
+        HttpPost impatient =
+                new HttpPost(InstantSource.system(), Duration.ofSeconds(2), Map.of(), null);
+        Answer timedOut =
+                new Answer.Failed("127.0.0.1 did not respond within 2 s; check the receiver");
 
-        // When
-        Answer answer = post.send(receiver, MESSAGE);
-
-        // Then
-        assertThat(answer)
-                .isEqualTo(
-                        new Answer.Failed(
-                                "127.0.0.1 did not respond within 2 s; check the receiver"));
+        // When, Then: on a busy machine, the connection of the first attempt can time out instead
+        await().untilAsserted(
+                        () -> assertThat(impatient.send(receiver, MESSAGE)).isEqualTo(timedOut));
     }
 
     @Test

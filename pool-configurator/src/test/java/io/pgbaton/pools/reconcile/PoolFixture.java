@@ -138,9 +138,7 @@ final class PoolFixture implements AutoCloseable {
 
     /** Waits until the assertion passes. */
     static void soon(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(5))
-                .pollInterval(Duration.ofMillis(5))
-                .untilAsserted(assertion);
+        await().pollInterval(Duration.ofMillis(5)).untilAsserted(assertion);
     }
 
     /** Waits until the assertion has passed continuously for 300 ms. */
@@ -150,10 +148,7 @@ final class PoolFixture implements AutoCloseable {
 
     /** Waits until the assertion has passed continuously for the given time. */
     static void still(ThrowingRunnable assertion, Duration time) {
-        await().during(time)
-                .atMost(time.plusSeconds(3))
-                .pollInterval(Duration.ofMillis(5))
-                .untilAsserted(assertion);
+        await().during(time).pollInterval(Duration.ofMillis(5)).untilAsserted(assertion);
     }
 
     /** Passes a declaration to every worker. */

@@ -27,18 +27,21 @@ class PoolPauseTest {
     @AutoClose private final PoolFixture fixture = new PoolFixture();
     private final MemoryPgBouncer pgbouncer = fixture.pgbouncer;
 
+    /** A pool whose pause does not end by itself, even if the test runs slowly. */
+    @AutoClose private final PoolFixture unbounded = new PoolFixture(Duration.ofHours(1));
+
     @Test
     void shouldPauseAtSuspicionAndResumeWhenItClears() {
         // Given
-        fixture.serving();
+        unbounded.serving();
         // When
-        fixture.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());
-        soon(() -> assertThat(pgbouncer.paused()).isEqualTo(Set.of("orders", "bills")));
-        fixture.declare(Declarations.of(1, "pg1").build());
+        unbounded.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());
+        soon(() -> assertThat(unbounded.pgbouncer.paused()).isEqualTo(Set.of("orders", "bills")));
+        unbounded.declare(Declarations.of(1, "pg1").build());
         // Then
-        soon(() -> assertThat(pgbouncer.paused()).isEmpty());
-        soon(() -> assertThat(fixture.told(PoolPaused.class)).hasSize(1));
-        soon(() -> assertThat(fixture.told(PoolResumed.class)).hasSize(1));
+        soon(() -> assertThat(unbounded.pgbouncer.paused()).isEmpty());
+        soon(() -> assertThat(unbounded.told(PoolPaused.class)).hasSize(1));
+        soon(() -> assertThat(unbounded.told(PoolResumed.class)).hasSize(1));
     }
 
     @Test
@@ -149,13 +152,13 @@ class PoolPauseTest {
     @Test
     void shouldResumeClientsWhenTheWorkerStopsDuringASuspicion() {
         // Given
-        PoolWorker worker = fixture.serving();
-        fixture.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());
+        PoolWorker worker = unbounded.serving();
+        unbounded.declare(Declarations.of(1, "pg1").suspicion(1, "pg1", 7, Instant.now()).build());
         soon(() -> assertThat(worker.status().settled()).isTrue());
-        soon(() -> assertThat(pgbouncer.paused()).hasSize(2));
+        soon(() -> assertThat(unbounded.pgbouncer.paused()).hasSize(2));
         // When
         worker.close();
         // Then
-        assertThat(pgbouncer.paused()).isEmpty();
+        assertThat(unbounded.pgbouncer.paused()).isEmpty();
     }
 }

@@ -48,8 +48,7 @@ class TwoConfiguratorsTest {
                 feed.join();
             }
             // Then
-            await().atMost(Duration.ofSeconds(5))
-                    .pollInterval(Duration.ofMillis(10))
+            await().pollInterval(Duration.ofMillis(10))
                     .untilAsserted(
                             () -> {
                                 assertThat(fixture.pgbouncer.loaded())

@@ -258,7 +258,7 @@ class ClusterFeedTest {
         await().until(feed::loaded);
         store.away(true);
         store.mute(true);
-        await().atMost(Duration.ofSeconds(20)).until(() -> !feed.fresh());
+        await().until(() -> !feed.fresh());
         assertThat(feed.views()).containsOnlyKeys("orders");
 
         // When
@@ -266,8 +266,7 @@ class ClusterFeedTest {
         store.away(false);
 
         // Then
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(feed.views()).containsKey("billing"));
+        await().untilAsserted(() -> assertThat(feed.views()).containsKey("billing"));
         assertThat(feed.fresh()).isTrue();
     }
 

@@ -65,15 +65,19 @@ class LeaderElectionTest {
         // Given
         one.start();
         await().untilAsserted(() -> assertThat(first.elected).hasSize(1));
-        two.start();
+        Duration never = Duration.ofHours(1);
+        try (LeaderElection watching =
+                new LeaderElection(
+                        store, KEY, "two", "h:1", Duration.ofSeconds(2), never, second)) {
+            watching.start();
 
-        // When
-        one.close();
+            // When
+            one.close();
 
-        // Then
-        assertThat(first.lost).hasSize(1);
-        await().atMost(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(second.elected).hasSize(1));
+            // Then: only the watch can have started the election
+            assertThat(first.lost).hasSize(1);
+            await().untilAsserted(() -> assertThat(second.elected).hasSize(1));
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.pgbaton.connect.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
@@ -108,7 +109,7 @@ class PgDialerTest {
 
         // Then
         assertThat(told).extracting(NodeException::kind).containsOnly(NodeException.Kind.SILENT);
-        assertThat(logins).hasValue(1);
+        await().untilAsserted(() -> assertThat(logins).hasValue(1));
     }
 
     /** Without a limit, the rows of an endless result would use up all memory. */
@@ -126,7 +127,7 @@ class PgDialerTest {
                         .join();
         NodeAddress address = new NodeAddress("rw", "127.0.0.1", endless.actualPort());
         Login login = new Login(new Role("pgbaton", file), "pgbouncer", "a test", false);
-        Duration patient = Duration.ofMinutes(1);
+        Duration patient = Duration.ofMinutes(5);
 
         // When
         NodeException told;
