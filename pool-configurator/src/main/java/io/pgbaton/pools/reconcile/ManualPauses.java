@@ -63,6 +63,23 @@ final class ManualPauses {
         return names;
     }
 
+    /**
+     * Reads the record again while a pause is unexplained, because another configurator may have
+     * recorded that pause as manual in the meantime.
+     */
+    void refreshIfPending() {
+        if (found == null) {
+            return;
+        }
+        try {
+            names = Set.copyOf(maintenance.names());
+        } catch (StoreUnavailable e) {
+            LOG.debugf(
+                    "cannot read the manually paused databases from etcd reason=%s",
+                    e.getMessage());
+        }
+    }
+
     /** Records that the configurator currently has a reason to pause all databases. */
     void recordConfiguratorPause() {
         queued = clock.instant();

@@ -82,6 +82,7 @@ final class PgBouncerReconciler implements PoolReconciler {
             return Outcome.RESTART;
         }
         List<String> databases = identity.spec().databases();
+        byHand.refreshIfPending();
         if (queue) {
             byHand.recordConfiguratorPause();
         }

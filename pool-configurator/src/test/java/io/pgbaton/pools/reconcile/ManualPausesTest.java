@@ -14,6 +14,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests how a database that an operator has paused is handled by a configurator that checks every
@@ -48,6 +50,26 @@ class ManualPausesTest {
         assertThat(fixture.pgbouncer.paused()).containsExactly("bills");
         assertThat(fixture.pgbouncer.loaded()).isEqualTo(PoolFixture.AT_2);
         PoolFixture.soon(() -> assertThat(fixture.told(PoolDrifted.class)).hasSize(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepAManualPauseThatOnlyAnotherConfiguratorHasRecorded(boolean switchover)
+            throws Exception {
+        // Given
+        fixture.pgbouncer.pauseByHand("bills");
+        look(AT_1, false, 2);
+        fixture.maintenance.replace(Set.of("bills"));
+
+        // When
+        if (switchover) {
+            look(Declarations.of(1, "pg1").switchover(2).build(), true, 3);
+        }
+        look(Declarations.of(2, "pg2").build(), false, 3);
+
+        // Then
+        assertThat(fixture.pgbouncer.paused()).containsExactly("bills");
+        assertThat(fixture.pgbouncer.loaded()).isEqualTo(PoolFixture.AT_2);
     }
 
     @Test
