@@ -24,3 +24,6 @@ link_doubles() {
         if [[ $sum == "$last" ]]; then ln -f "$first" "$file"; else last=$sum first=$file; fi
     done
 }
+
+# record_aot ARGUMENTS: runs record-aot.sh in the namespaces that it needs.
+record_aot() { unshare --net --mount --propagation unchanged bash release/record-aot.sh "$@"; }

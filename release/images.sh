@@ -70,6 +70,23 @@ tree() {
     layer "$1"
 }
 
+# aot_layer command|services LAUNCHER: creates the layer with the AOT caches for the layer of that name. Two recordings never give the same
+# bytes, and a changed image restarts its pods, so the caches are kept and recorded again only when a layer below them has changed.
+aot_layer() {
+    local kept
+    kept=$out/aot/$1-$(cat release/record-aot.sh "$work"/{base,scripts,"$1"}.sum | sha256sum | cut -c1-12)
+    if [[ ! -d $kept ]]; then
+        rm -rf "$out/aot/$1"-*
+        mkdir -p "$kept.new"
+        # Give the jars the modification time that they have in the layers.
+        find "$work"/{command,services} -exec touch --no-dereference --date=@0 {} +
+        record_aot "$1" /opt/pgbaton "$work/services:$work/command" "k8s/images/$2" "$kept.new"
+        mv "$kept.new" "$kept"
+    fi
+    cp -al "$kept" "$work/$1-aot"
+    tree "$1-aot" --create
+}
+
 # image NAME ENTRYPOINT LAYER...
 image() {
     local name=$1 entrypoint=$2 ids='' paths='' layer sum config tag
@@ -137,13 +154,15 @@ tree command --create
 lay_out_services "$work/services/opt/pgbaton/services"
 link_doubles "$work/services/opt"
 tree services --create
+aot_layer command pgbaton
+aot_layer services pgbaton-service
 mkdir -p "$work/kafka/opt"
 cp -r lab/broker/target/lib "$work/kafka/opt/kafka"
 tree kafka --create
 
-image pgbaton pgbaton-service base postgres scripts command services
-image postgres pgbaton-postgres base postgres scripts command
-image patroni patroni base postgres patroni scripts command
+image pgbaton pgbaton-service base postgres scripts command command-aot services services-aot
+image postgres pgbaton-postgres base postgres scripts command command-aot
+image patroni patroni base postgres patroni scripts command command-aot
 image pgpool pgbaton-pgpool base pgpool scripts
 image pgbouncer pgbaton-pgbouncer base pgbouncer scripts
 image etcd pgbaton-etcd base etcd scripts

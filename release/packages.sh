@@ -182,7 +182,9 @@ glibc_kafka=$(needs pgbaton-kafka)
 command_archive
 # Set the final modification times now: the JVM uses an AOT cache only if the jars' times are the same as when it was recorded.
 find "$work" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
-unshare --net --mount --propagation unchanged bash release/record-aot.sh "$work/pgbaton" "$work/pgbaton-services" "${services[@]}"
+trees=$work/pgbaton-services:$work/pgbaton
+record_aot services /usr/lib/pgbaton "$trees" /usr/lib/pgbaton/service "$work/pgbaton-services"
+record_aot command /usr/lib/pgbaton "$trees" "$work/pgbaton/usr/bin/pgbaton" "$work/pgbaton"
 about_services="$about: the services for monitoring, failover and pool routing"
 about_kafka="A Kafka broker for pgbaton's events, for installations without one"
 about_command="$about: the pgbaton command, and everything that a database host needs"
