@@ -52,7 +52,7 @@ spec:
             failureThreshold: 10
           readinessProbe:
             httpGet: { path: /q/health/ready, port: http, scheme: HTTPS }
-            periodSeconds: 2
+            periodSeconds: 5
             timeoutSeconds: 10
           resources:
             requests: { cpu: 50m, memory: 192Mi }

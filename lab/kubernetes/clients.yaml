@@ -1,5 +1,6 @@
 # Four clients on each node write through the Service orders-rw, with the settings that docs/kubernetes-production.md recommends.
 # They print a line for each statement: "kept" or "failed", the client, the time, the pool's address, and the row's id or the error.
+# Three clients keep their connection and write twice a second. The fourth logs in once a second. More would overload two cores.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -47,14 +48,14 @@ spec:
                       elif [[ $line ]]; then
                           error+=" $line"
                       fi
-                  done < <(psql -XAtq "$CONNECTION" 2>&1 <<<"insert into kept default values returning inet_client_addr(), id \watch i=0.2 c=$2")
+                  done < <(psql -XAtq "$CONNECTION" 2>&1 <<<"insert into kept default values returning inet_client_addr(), id \watch i=0.5 c=$2")
                   [[ -z $error ]] || echo "failed $NODE/$1 $EPOCHREALTIME $pool$error"
               }
-              client() { while :; do session "$@"; sleep 0.3; done; }
+              client() { while :; do session "$@"; sleep 1; done; }
               # After a power loss, the log starts with what was acknowledged before.
               touch /record/log && cat /record/log
               until psql -Xq "$CONNECTION" -c 'create table if not exists kept (id uuid primary key default gen_random_uuid())' 2>/dev/null; do sleep 1; done
-              { client short 1 & client long-1 100 & client long-2 130 & client long-3 170; } | tee -a /record/log
+              { client short 1 & client long-1 40 & client long-2 52 & client long-3 68; } | tee -a /record/log
           resources:
             requests: { cpu: 50m, memory: 32Mi }
             limits: { memory: 128Mi }

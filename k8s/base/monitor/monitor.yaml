@@ -65,10 +65,10 @@ spec:
             failureThreshold: 10
           readinessProbe:
             httpGet: { path: /q/health/ready, port: http, scheme: HTTPS }
-            periodSeconds: 2
+            periodSeconds: 5
             timeoutSeconds: 10
           resources:
-            requests: { cpu: 50m, memory: 192Mi }
+            requests: { cpu: 100m, memory: 192Mi }
             limits: { memory: 384Mi }
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
           volumeMounts:

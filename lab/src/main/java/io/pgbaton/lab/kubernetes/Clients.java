@@ -54,9 +54,9 @@ record Clients(Kubectl kubectl) {
         return pods.stream().flatMap(pod -> read(pod, "--tail=-1").stream()).toList();
     }
 
-    /** Returns the statements of about the last two seconds. */
+    /** Returns the statements of about the last three seconds. */
     List<Write> latest(Pod pod) {
-        return read(pod, "--tail=40");
+        return read(pod, "--tail=20");
     }
 
     /** Returns the statements of all clients that have failed since a time. */
