@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cluster.waiting.AwaitTimeout;
 import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.NodeObserved;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -15,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +33,11 @@ class MonitorServiceTest {
     @Inject
     @SuppressWarnings("NullAway.Init")
     FakeExternalServices external;
+
+    @BeforeAll
+    static void allowForABusyMachine() {
+        AwaitTimeout.raise();
+    }
 
     @Test
     void shouldReturnTheLatestObservations() {

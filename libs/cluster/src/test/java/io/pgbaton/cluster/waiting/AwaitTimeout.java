@@ -14,6 +14,14 @@ public final class AwaitTimeout implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
+        raise();
+    }
+
+    /**
+     * Raises the timeout in the caller's class loader. A {@code QuarkusTest} must call this itself,
+     * because Quarkus loads a second copy of Awaitility for it.
+     */
+    public static void raise() {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
     }
 }
