@@ -3,7 +3,6 @@ package io.pgbaton.lab.kubernetes;
 import io.pgbaton.lab.kubernetes.Clients.Write;
 import io.pgbaton.lab.kubernetes.Kubectl.Pod;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -134,11 +133,6 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
 
     void awaitWrites() {
         clients().awaitWrites(clients().pods());
-    }
-
-    /** Returns all statements that have failed. */
-    List<Write> failed() {
-        return clients().failedSince(Instant.EPOCH);
     }
 
     /** Returns the ids of the rows that were acknowledged and are missing on the primary. */

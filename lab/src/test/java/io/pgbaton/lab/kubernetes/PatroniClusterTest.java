@@ -2,6 +2,7 @@ package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -20,6 +21,8 @@ class PatroniClusterTest {
 
     private static final ClusterUnderLoad CLUSTER =
             ClusterUnderLoad.of("lab/kubernetes/patroni", "pgbaton-patroni");
+
+    private final Instant began = Instant.now();
 
     @BeforeAll
     static void allIsReadyAndClientsWrite() {
@@ -42,7 +45,7 @@ class PatroniClusterTest {
 
         // Then
         CLUSTER.awaitStandby(before);
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
     @Test
@@ -56,7 +59,7 @@ class PatroniClusterTest {
 
         // Then
         CLUSTER.awaitStandby(before);
-        assertThat(CLUSTER.failed()).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
     }
 
     /** Does not expect a failover, because Patroni may restart PostgreSQL in the same pod. */
@@ -68,7 +71,7 @@ class PatroniClusterTest {
 
         // Then
         CLUSTER.awaitWrites();
-        assertThat(CLUSTER.failed())
+        assertThat(CLUSTER.clients().failedSince(began))
                 .filteredOn(Clients.Write::reconnects)
                 .extracting(Clients.Write::client)
                 .doesNotHaveDuplicates();

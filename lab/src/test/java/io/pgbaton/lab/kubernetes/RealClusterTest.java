@@ -23,7 +23,7 @@ class RealClusterTest {
 
     private static final Path K8S = Path.of("../k8s");
     private static final ClusterUnderLoad CLUSTER =
-            ClusterUnderLoad.of("k8s/overlays/lab", "pgbaton-lab");
+            ClusterUnderLoad.of("lab/kubernetes/one-node", "pgbaton-lab");
     private static final Kubectl KUBECTL = CLUSTER.kubectl();
 
     private final Instant began = Instant.now();
