@@ -10,6 +10,7 @@ import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,15 +61,10 @@ public final class DemoCommand implements Callable<Integer> {
         options.requireServices();
         Labs.requireNone();
         boolean patroni = engine == ClusterSpec.Engine.PATRONI;
-        if (patroni && backup) {
+        if (Stream.of(patroni, backup, upgrade, sites).filter(chosen -> chosen).count() > 1) {
             throw new LabFailure(
-                    "--backup cannot be combined with --engine patroni",
-                    "Omit --engine or --backup.");
-        }
-        if (sites && (patroni || backup || upgrade)) {
-            throw new LabFailure(
-                    "--sites cannot be combined with another demo",
-                    "Omit --engine, --backup and --upgrade.");
+                    "only one demo can run at a time",
+                    "Use one of --engine patroni, --backup, --upgrade and --sites.");
         }
         Lab lab =
                 sites
