@@ -9,7 +9,7 @@ long_tests=$here/lab/long-tests.txt
 declare -A long_sources=()
 
 # Prints the paths of all files that can affect a long test. Unit tests cannot.
-long_candidates() (cd -- "$here" && find -- {,libs/}*/src/main lab/src/test share -type f ! -path 'lab/src/test/*Test.java')
+long_candidates() (cd -- "$here" && find -- {,libs/}*/src/main lab/src/test share monitoring -type f ! -path 'lab/src/test/*Test.java')
 
 # long_patterns SUBJECT: prints the subject's patterns.
 long_patterns() { awk -v subject="$1" '/^[a-z]/ { current = $1 } current == subject && /^ +[^ #]/ { print $1 }' "$long_tests"; }

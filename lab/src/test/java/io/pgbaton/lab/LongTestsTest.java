@@ -51,7 +51,7 @@ class LongTestsTest {
         shell(
                 """
                 cd "$root"
-                cp -r --parents {,libs/}*/src/main {lab,failover-coordinator,libs/connect}/src/test share docs lab/long-tests.txt "$here"
+                cp -r --parents {,libs/}*/src/main {lab,failover-coordinator,libs/connect}/src/test share monitoring docs lab/long-tests.txt "$here"
                 """);
         writePassingReports();
         shell("choose_long_tests all; note_passed all");
@@ -66,6 +66,7 @@ class LongTestsTest {
         "libs/http/src/main/java/io/pgbaton/http/TokenCheck.java, dns",
         "libs/operations/src/main/java/io/pgbaton/operations/check/ClusterCheck.java, check",
         "share/grants.sql, recovery",
+        "monitoring/pgbaton.rules.yml, monitoring",
         "lab/src/test/java/io/pgbaton/lab/store/KafkaTopicsIT.java, kafka"
     })
     void shouldSelectTheSubjectsThatDependOnAChangedFile(String file, String subjects)
@@ -162,7 +163,7 @@ class LongTestsTest {
         List<String> recorded = recorded("some", subjects());
 
         // Then
-        assertThat(recorded).containsExactlyInAnyOrder("kafka", "pgpool", "recovery");
+        assertThat(recorded).containsExactlyInAnyOrder("kafka", "monitoring", "pgpool", "recovery");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.pgbaton.lab.load.LoadClient;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -77,6 +78,7 @@ class EtcdLostIT {
     }
 
     @Test
+    @Tag("long-recovery")
     void shouldNotRelyOnAnOldCopyOfEtcd() {
         // Given
         etcd.saveCopy();

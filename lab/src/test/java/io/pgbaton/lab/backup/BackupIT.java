@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -71,6 +72,7 @@ class BackupIT extends BackupScenarios {
     }
 
     @Test
+    @Tag("long-backup")
     @Order(10)
     void shouldRetainTheConfiguredNumberOfBackupsAndWriteNowhereElse() {
         // When
@@ -117,6 +119,7 @@ class BackupIT extends BackupScenarios {
 
     /** A restore must use the second repository when the backups in the first are lost. */
     @Test
+    @Tag("long-backup")
     @Order(30)
     void shouldTakeABackupIntoEachRepositoryAndRestoreFromEither() throws IOException {
         // Given

@@ -149,6 +149,7 @@ abstract class BackupScenarios {
     }
 
     @Test
+    @Tag("long-backup")
     @Order(3)
     void shouldNotCountABackupOfDamagedPages() throws Exception {
         // Given
@@ -180,6 +181,7 @@ abstract class BackupScenarios {
     }
 
     @Test
+    @Tag("long-backup")
     @Order(4)
     void shouldPointToTheLastRestorableTimeBeforeAWalGap() throws IOException {
         // Given
@@ -215,6 +217,7 @@ abstract class BackupScenarios {
     }
 
     @Test
+    @Tag("long-backup")
     @Order(5)
     void shouldDetectAWalGapAndTakeANewBackup() {
         // Given
@@ -235,6 +238,7 @@ abstract class BackupScenarios {
 
     /** Deletes all archived WAL, as a bucket's lifecycle rule for old files would. */
     @Test
+    @Tag("long-backup")
     @Order(20)
     void shouldTakeANewBackupIfNoneCanBeRestored() throws IOException {
         // Given

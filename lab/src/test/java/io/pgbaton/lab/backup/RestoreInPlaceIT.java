@@ -239,6 +239,7 @@ class RestoreInPlaceIT {
      * Simulates a disaster: etcd is empty, two hosts have lost their data, and the third is down.
      */
     @Test
+    @Tag("long-backup")
     @Order(6)
     void shouldRestoreTheClusterAfterATotalLoss() {
         // Given

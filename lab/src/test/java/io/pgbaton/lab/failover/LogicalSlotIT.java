@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a logical decoding consumer finds its replication slot, and every change, on the new
  * primary after each failover.
  */
+@Tag("long-recovery")
 class LogicalSlotIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

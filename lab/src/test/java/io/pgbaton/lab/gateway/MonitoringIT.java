@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ class MonitoringIT {
      * test.
      */
     @Test
+    @Tag("long-monitoring")
     void shouldFireEachRuleWhenItsSubjectBreaks() throws Exception {
         // Given
         String rules = Files.readString(FILES.resolve("pgbaton.rules.yml"));

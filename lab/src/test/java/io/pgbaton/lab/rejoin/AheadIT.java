@@ -13,6 +13,7 @@ import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests on four real nodes that a standby that is ahead of the new primary is recloned
  * automatically.
  */
+@Tag("long-recovery")
 class AheadIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * on timeline 1 runs first.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-recovery")
 class MidPromotionIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

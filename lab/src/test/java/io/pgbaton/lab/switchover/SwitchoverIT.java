@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -124,6 +125,7 @@ class SwitchoverIT {
     }
 
     @Test
+    @Tag("long-recovery")
     void shouldRollBackWhileALateTransactionOfADirectClientDoesNotEnd() throws SQLException {
         try (Connection early = direct();
                 Connection late = direct()) {
@@ -165,6 +167,7 @@ class SwitchoverIT {
     }
 
     @Test
+    @Tag("long-recovery")
     void shouldRollBackWhenTheCandidateDoesNotFollow() {
         // Given
         String from = topology().primary();
@@ -189,6 +192,7 @@ class SwitchoverIT {
      * cannot tell whether replication logins would succeed.
      */
     @Test
+    @Tag("long-recovery")
     void shouldRollBackIfNoNodeCanReplicateFromTheCandidate() throws IOException {
         // Given
         String from = topology().primary();

@@ -201,6 +201,7 @@ class MajorUpgradeIT {
     }
 
     @Test
+    @Tag("long-upgrade")
     @Order(2)
     void shouldEndTheUpgradeWhenTheActiveSideFailsOver() throws SQLException {
         // Given
@@ -273,6 +274,7 @@ class MajorUpgradeIT {
     }
 
     @Test
+    @Tag("long-upgrade")
     @Order(4)
     void shouldReportWhyASideDoesNotReplicate() {
         // Given
@@ -296,6 +298,7 @@ class MajorUpgradeIT {
      * the new side.
      */
     @Test
+    @Tag("long-upgrade")
     @Order(5)
     void shouldReportRowsThatDivergedAfterTheyWereFoundEqual() {
         // Given
@@ -325,6 +328,7 @@ class MajorUpgradeIT {
      * both sides made the same change.
      */
     @Test
+    @Tag("long-upgrade")
     @Order(6)
     void shouldReportBlockersThatAroseDuringTheUpgrade() {
         // Given
@@ -367,6 +371,7 @@ class MajorUpgradeIT {
      * A change made on both sides counts as equal even if the two versions store it differently.
      */
     @Test
+    @Tag("long-upgrade")
     @Order(7)
     void shouldAcceptChangesMadeOnBothSides() {
         // When
@@ -381,6 +386,7 @@ class MajorUpgradeIT {
 
     /** An operator accepts the differences with {@code --agree}, and the history records that. */
     @Test
+    @Tag("long-upgrade")
     @Order(8)
     void shouldSwitchOverDespiteDifferencesThatAnOperatorAccepted() {
         // Given

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -38,6 +39,7 @@ class MissingPartsIT {
     }
 
     @Test
+    @Tag("long-monitoring")
     void shouldReportEachFailedComponentAndItsRecovery() {
         // Given
         Lab lab = LAB.lab();
@@ -103,6 +105,7 @@ class MissingPartsIT {
 
     /** Existing connections keep working, and PgBouncer's admin console shows no problem. */
     @Test
+    @Tag("long-monitoring")
     void shouldReportThatNewClientsCannotReachAServerThroughAPool() {
         // Given
         Lab lab = LAB.lab();

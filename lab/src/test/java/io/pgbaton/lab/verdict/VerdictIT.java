@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,6 +180,7 @@ class VerdictIT {
      * Existing sessions work, but no new ones are accepted.
      */
     @ParameterizedTest
+    @Tag("long-monitoring")
     @ValueSource(strings = {"STOP", "TERM"})
     void shouldReplaceAPrimaryThatAcceptsNoNewConnections(String signal) throws SQLException {
         // Given
