@@ -44,7 +44,7 @@ choose_long_tests() {
     done < <(grep '^[a-z]' "$long_tests")
 }
 
-# concrete_classes FILE...: prints the names of the test classes in these files. An abstract class is replaced by its subclasses.
+# concrete_classes FILE...: prints the name of each test class in these files once. An abstract class is replaced by its subclasses.
 concrete_classes() {
     local file class subclasses
     for file; do
@@ -55,7 +55,7 @@ concrete_classes() {
         else
             echo "$class"
         fi
-    done
+    done | sort -u
 }
 
 # class_passed DIRECTORY CLASS: succeeds if the directory has a complete JUnit report of the class, in which tests ran, and none failed or
