@@ -44,6 +44,41 @@ grant select on pg_file_settings to ${control};
 grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserved_connections
   to ${control};
 
+-- The parameters that spec.parameters may set. None runs a program, loads code, names a file, or affects
+-- durability or failure detection. To allow another one: grant alter system on parameter NAME to ${control};
+do $$
+declare
+  allowed text;
+begin
+  for allowed in
+    select 'pgbaton.parameters' union all
+    select name from pg_settings where name = any (string_to_array(regexp_replace('
+      max_connections max_worker_processes max_wal_senders max_prepared_transactions max_locks_per_transaction
+      max_replication_slots max_pred_locks_per_transaction max_files_per_process max_logical_replication_workers
+      max_sync_workers_per_subscription max_parallel_workers max_parallel_workers_per_gather
+      max_parallel_maintenance_workers shared_buffers huge_pages work_mem maintenance_work_mem hash_mem_multiplier
+      logical_decoding_work_mem temp_buffers temp_file_limit effective_cache_size effective_io_concurrency
+      maintenance_io_concurrency seq_page_cost random_page_cost cpu_tuple_cost cpu_index_tuple_cost cpu_operator_cost
+      parallel_setup_cost parallel_tuple_cost default_statistics_target from_collapse_limit join_collapse_limit
+      plan_cache_mode jit jit_above_cost jit_inline_above_cost jit_optimize_above_cost enable_partitionwise_join
+      enable_partitionwise_aggregate wal_buffers wal_compression wal_keep_size min_wal_size max_wal_size
+      max_slot_wal_keep_size checkpoint_timeout checkpoint_completion_target checkpoint_warning archive_timeout
+      bgwriter_delay bgwriter_lru_maxpages bgwriter_lru_multiplier hot_standby_feedback max_standby_streaming_delay
+      max_standby_archive_delay autovacuum_max_workers autovacuum_naptime autovacuum_work_mem
+      autovacuum_vacuum_threshold autovacuum_vacuum_scale_factor autovacuum_vacuum_insert_threshold
+      autovacuum_vacuum_insert_scale_factor autovacuum_analyze_threshold autovacuum_analyze_scale_factor
+      autovacuum_vacuum_cost_delay autovacuum_vacuum_cost_limit autovacuum_freeze_max_age vacuum_cost_delay
+      vacuum_cost_limit statement_timeout lock_timeout deadlock_timeout idle_session_timeout
+      idle_in_transaction_session_timeout default_toast_compression TimeZone log_timezone log_line_prefix
+      log_min_duration_statement log_min_duration_sample log_statement_sample_rate log_statement
+      log_autovacuum_min_duration log_checkpoints log_connections log_disconnections log_lock_waits log_temp_files
+      log_recovery_conflict_waits track_io_timing track_wal_io_timing track_functions track_activity_query_size
+      compute_query_id', '\s+', ' ', 'g'), ' '))
+  loop
+    execute format('grant alter system on parameter %s to %s', allowed, '${control}');
+  end loop;
+end $$;
+
 -- To check that the next primary would accept connections from the standbys.
 grant execute on function pg_hba_file_rules() to ${control};
 grant select on pg_hba_file_rules to ${control};

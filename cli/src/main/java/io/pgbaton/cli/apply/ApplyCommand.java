@@ -87,7 +87,7 @@ public final class ApplyCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "Wait this long for the coordinator to adopt a new cluster, or to identify a server that"
+                    "Wait this long for the coordinator to adopt a new cluster, to set changed parameters, or to identify a server that"
                             + " cannot be checked from this host; 0s does not wait (default: 30s).")
     private Duration wait = Duration.ofSeconds(30);
 
@@ -220,6 +220,7 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         if (admitted.adopted()) {
             new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
+            new ServerChecks(top, admitted).awaitParameters(store, wait);
             report(cluster, "stored", changes, "; the services apply it immediately");
             return 0;
         }

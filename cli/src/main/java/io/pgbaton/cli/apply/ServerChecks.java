@@ -2,9 +2,12 @@ package io.pgbaton.cli.apply;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cluster.domain.ParameterReport;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.apply.Admitted;
 import io.pgbaton.operations.apply.IdentificationWait;
+import io.pgbaton.operations.apply.ParameterWait;
 import io.pgbaton.operations.apply.Refused;
 import io.pgbaton.operations.apply.ServerReport;
 import io.pgbaton.operations.apply.Trust;
@@ -48,6 +51,39 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
         }
         report.notes().forEach(note -> top.err().println("pgbaton: " + note));
         return report;
+    }
+
+    /**
+     * Waits for the coordinator to set changed parameters, and prints which restarts they need.
+     *
+     * @throws CommandException if a node has refused a parameter, or the time has run out
+     */
+    void awaitParameters(Store store, Duration wait) {
+        ClusterSpec spec = admitted.spec();
+        if (wait.isZero()
+                || admitted.previousSpec()
+                        .map(ClusterSpec::parameters)
+                        .equals(Optional.of(spec.parameters()))) {
+            return;
+        }
+        ParameterReport report =
+                new ParameterWait(
+                                store,
+                                () -> top.external().clock().instant(),
+                                top.external()::sleep)
+                        .await(spec, wait)
+                        .orElseThrow(
+                                () ->
+                                        new CommandException(
+                                                "the file is stored, but no coordinator has applied spec.parameters yet; to follow that, run: pgbaton status"));
+        if (!report.driftLines().isEmpty()) {
+            throw new CommandException(
+                    new Refused(
+                                    "the file is stored, but these parameters keep their previous values:",
+                                    report.driftLines())
+                            .message());
+        }
+        report.lines().forEach(line -> top.err().println("pgbaton: " + line));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.cluster.domain.ManagedParameters;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +81,9 @@ final class AutoConf {
     }
 
     private static boolean managed(String name) {
-        return name.startsWith("pgbaton.") || MANAGED.contains(name);
+        // The record of spec.parameters describes this node's own settings.
+        return (name.startsWith("pgbaton.") && !name.equals(ManagedParameters.SETTING))
+                || MANAGED.contains(name);
     }
 
     @Nullable String get(String name) {

@@ -300,7 +300,8 @@ final class PostgresTools {
                 : known.getFirst().getHostAddress();
     }
 
-    private String program(String name) {
+    /** Returns the path or name by which a program of PostgreSQL is run. */
+    String program(String name) {
         return folder == null ? name : folder.resolve(name).toString();
     }
 

@@ -1,10 +1,15 @@
 package io.pgbaton.cli.node;
 
+import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.UnknownEngine;
+import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +102,8 @@ final class PrepareCommand implements Callable<Integer> {
             PrepareOptions options = new PrepareOptions(node, data, bin, reclone, discard);
             int status = new PreparationLoop(top, store, directory, options, this::tell).prepare();
             if (status == 0) {
+                new StartParameters(directory, options.newBinaries(), this::tell)
+                        .prepare(declaredParameters(store));
                 StartTokens.issue(
                         store, () -> top.cluster(store), node, directory.data(), now(), this::tell);
             }
@@ -104,6 +111,18 @@ final class PrepareCommand implements Callable<Integer> {
         } catch (UnknownEngine e) {
             tell("is left unchanged: " + e.getMessage());
             return 0;
+        }
+    }
+
+    private Map<String, String> declaredParameters(Store store) {
+        try {
+            return DeclaredFile.of(store, top.cluster(store))
+                    .readIfParsable()
+                    .<Map<String, String>>map(ClusterSpec::parameters)
+                    .orElse(Map.of());
+        } catch (StoreUnavailable | CommandException e) {
+            // The node's own record is enough for a rollback.
+            return Map.of();
         }
     }
 

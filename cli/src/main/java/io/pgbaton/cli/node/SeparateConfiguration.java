@@ -55,11 +55,18 @@ final class SeparateConfiguration {
      * cannot be read.
      */
     static String setting(String name, Path data, PostgresTools binaries) {
+        return binaries.setting(name, data, file(data));
+    }
+
+    /**
+     * Returns the main configuration file, which is in the data directory unless known otherwise.
+     */
+    static Path file(Path data) {
+        Path usual = data.resolve("postgresql.conf");
         try {
-            return binaries.setting(
-                    name, data, lastConfigFile(data).orElse(data.resolve("postgresql.conf")));
+            return lastConfigFile(data).orElse(usual);
         } catch (IOException e) {
-            return "";
+            return usual;
         }
     }
 

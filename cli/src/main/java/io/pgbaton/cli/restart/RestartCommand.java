@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "",
             "No node is stopped unless all remaining ones pass a check of their configuration files,"
                     + " preloaded libraries, TLS files and limits. To lower max_connections or a similar"
-                    + " limit, the primary must be restarted first; the command then refuses, and prints the steps.",
+                    + " limit, the primary is restarted first and in place, which disconnects its clients.",
             "",
             "Exit status: 0 all nodes are running again (with --dry-run: the plan was shown), 1 otherwise."
         },
@@ -103,7 +103,9 @@ public final class RestartCommand extends ClusterCommand {
                 .formatted(
                         stop.node(),
                         stop.step().name().toLowerCase(Locale.ROOT),
-                        stop.moves() ? ", after a switchover" : "",
+                        stop.moves()
+                                ? ", after a switchover"
+                                : stop.inPlace() ? ", in place, which disconnects its clients" : "",
                         stop.pending().isEmpty() ? "" : ": " + String.join(", ", stop.pending()));
     }
 

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
@@ -160,6 +161,10 @@ final class StatusText {
         RestartRequest restart = status.restart();
         if (restart != null) {
             lines.add("RESTART   by " + restart.author() + ", " + turn(restart));
+        }
+        ParameterReport parameters = status.parameters();
+        if (parameters != null) {
+            parameters.lines().forEach(line -> lines.add("SETTINGS  " + line));
         }
         Hold hold = status.hold();
         if (hold != null) {

@@ -207,6 +207,7 @@ final class StreamingEngine implements ActiveSiteEngine {
     }
 
     private void replace(Round round) {
+        orders.releaseRestartHold(round.topology(), round.judgement());
         Optional<Outcome> begun =
                 failovers.begin(round.topology(), round.judgement(), round.evidence());
         if (begun.isPresent()) {

@@ -1,9 +1,12 @@
 package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,18 +38,6 @@ public record NextStart(
         int logicalSlots,
         @Nullable Instant dataAsOf) {
 
-    /**
-     * The settings that must be at least as high on a hot standby as on its primary (PostgreSQL
-     * manual, "Hot Standby").
-     */
-    static final List<String> LIMITS =
-            List.of(
-                    "max_connections",
-                    "max_worker_processes",
-                    "max_wal_senders",
-                    "max_prepared_transactions",
-                    "max_locks_per_transaction");
-
     private static final List<String> TARGETS =
             List.of(
                     "recovery_target",
@@ -58,7 +49,7 @@ public record NextStart(
     /** The settings that decide whether a server comes back as a standby. */
     public static final List<String> SETTINGS =
             Stream.of(
-                            LIMITS,
+                            Parameters.LIMITS,
                             TARGETS,
                             List.of(
                                     "hot_standby",
@@ -119,6 +110,21 @@ public record NextStart(
                             .formatted(text("listen_addresses"), node.host()));
         }
         return found;
+    }
+
+    /** Returns this configuration as it will be after the server's restart. */
+    NextStart restarted() {
+        Map<String, String> next = new HashMap<>(running);
+        Parameters.LIMITS.forEach(limit -> next.put(limit, Long.toString(nextValue(limit))));
+        return new NextStart(
+                next, configured, errors, filesChecked, address, slots, logicalSlots, dataAsOf);
+    }
+
+    /** Returns this configuration with further errors. */
+    public NextStart withErrors(Collection<String> more) {
+        List<String> all = Stream.concat(errors.stream(), more.stream()).toList();
+        return new NextStart(
+                running, configured, all, filesChecked, address, slots, logicalSlots, dataAsOf);
     }
 
     private boolean listensAt(String host) {

@@ -2,8 +2,10 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,13 +20,56 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes the configuration that each node of the cluster would use at its next start
  * @param stops the nodes that are still to be restarted
+ * @param inPlace whether the primary is restarted first, without a switchover
  */
 public record RestartCheck(
-        ClusterSpec spec, Topology topology, Map<String, NextStart> nodes, List<String> stops) {
+        ClusterSpec spec,
+        Topology topology,
+        Map<String, NextStart> nodes,
+        List<String> stops,
+        boolean inPlace) {
 
     public RestartCheck {
         nodes = Map.copyOf(nodes);
         stops = List.copyOf(stops);
+    }
+
+    /** Creates the check for the usual order: the standbys, and then a switchover. */
+    public RestartCheck(
+            ClusterSpec spec, Topology topology, Map<String, NextStart> nodes, List<String> stops) {
+        this(spec, topology, nodes, stops, false);
+    }
+
+    /**
+     * Returns whether the primary must be restarted first, and can be: it lowers a limit, and
+     * raises none above the value that a standby runs with.
+     */
+    public boolean needsPrimaryFirst() {
+        NextStart primary = of(topology.primary());
+        return stops.contains(topology.primary())
+                && Parameters.LIMITS.stream()
+                        .anyMatch(limit -> primary.nextValue(limit) < primary.currentValue(limit))
+                && raisedLimit().isEmpty();
+    }
+
+    /** Returns whether a standby with a lower limit has yet to replay the primary's last start. */
+    public boolean awaitsReplay(String node) {
+        return Parameters.LIMITS.stream()
+                        .anyMatch(limit -> of(node).nextValue(limit) < of(node).currentValue(limit))
+                && !hasReplayedPrimarysStart(node);
+    }
+
+    private Optional<String> raisedLimit() {
+        NextStart primary = of(topology.primary());
+        return Parameters.LIMITS.stream()
+                .filter(
+                        limit ->
+                                standbys()
+                                        .anyMatch(
+                                                node ->
+                                                        of(node).currentValue(limit)
+                                                                < primary.nextValue(limit)))
+                .findFirst();
     }
 
     /**
@@ -43,13 +88,40 @@ public record RestartCheck(
             return Optional.of(
                     String.join("; ", broken) + "; correct that, and run pgbaton restart again");
         }
+        if (inPlace) {
+            return afterPrimaryRestart();
+        }
         return stops.stream()
                 .flatMap(
                         node ->
-                                NextStart.LIMITS.stream()
+                                Parameters.LIMITS.stream()
                                         .flatMap(limit -> tooLowReason(node, limit).stream()))
                 .findFirst()
                 .or(this::noCandidate);
+    }
+
+    /** Checks the standbys against the values that the primary will run with. */
+    private Optional<String> afterPrimaryRestart() {
+        String primary = topology.primary();
+        Optional<String> raised = raisedLimit();
+        if (raised.isPresent()) {
+            return Optional.of(
+                    "%s is raised on %s, so the standbys must be restarted first"
+                            .formatted(raised.get(), primary));
+        }
+        Map<String, NextStart> later = new HashMap<>(nodes);
+        later.put(primary, of(primary).restarted());
+        RestartCheck then = new RestartCheck(spec, topology, later, stops);
+        return standbys()
+                .flatMap(
+                        node ->
+                                Parameters.LIMITS.stream()
+                                        .filter(
+                                                limit ->
+                                                        of(node).nextValue(limit)
+                                                                < of(primary).nextValue(limit))
+                                        .flatMap(limit -> then.tooLowReason(node, limit).stream()))
+                .findFirst();
     }
 
     /**
@@ -116,13 +188,10 @@ public record RestartCheck(
         String lowered =
                 "%s is lowered from %s to %s, and a standby cannot start with less than its primary runs with"
                         .formatted(limit, old, of(primary).nextValue(limit));
-        for (String other : NextStart.LIMITS) {
-            if (standbys()
-                    .anyMatch(
-                            node -> of(node).currentValue(other) < of(primary).nextValue(other))) {
-                return "%s; %s is raised, which needs the opposite order. Set %s back to %s on all nodes, run pgbaton restart, and lower it afterwards"
-                        .formatted(lowered, other, limit, old);
-            }
+        Optional<String> raised = raisedLimit();
+        if (raised.isPresent()) {
+            return "%s; %s is raised, which needs the opposite order. Set %s back to %s on all nodes, run pgbaton restart, and lower it afterwards"
+                    .formatted(lowered, raised.get(), limit, old);
         }
         return "%1$s. Restart the primary first, which disconnects its clients: (1) pgbaton hold --reason 'restart of %2$s'; (2) restart PostgreSQL on %2$s; (3) pgbaton release; (4) pgbaton restart"
                 .formatted(lowered, primary);
@@ -133,7 +202,7 @@ public record RestartCheck(
         if (!stops.contains(primary) || promotable().isEmpty() || !candidates().isEmpty()) {
             return Optional.empty();
         }
-        for (String limit : NextStart.LIMITS) {
+        for (String limit : Parameters.LIMITS) {
             long next = valueAfterRestart(primary, limit);
             if (next < of(primary).currentValue(limit)
                     && promotable().stream()
@@ -143,7 +212,7 @@ public record RestartCheck(
         }
         return Optional.of(
                 "after the switchover some node could not follow the new primary, because a standby needs at least its primary's values: "
-                        + NextStart.LIMITS.stream()
+                        + Parameters.LIMITS.stream()
                                 .filter(this::differs)
                                 .map(this::values)
                                 .collect(Collectors.joining("; "))
@@ -168,7 +237,7 @@ public record RestartCheck(
         return promotable().stream()
                 .filter(
                         candidate ->
-                                NextStart.LIMITS.stream()
+                                Parameters.LIMITS.stream()
                                         .allMatch(limit -> isLowest(candidate, limit)))
                 .toList();
     }

@@ -1,13 +1,16 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Lag;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +36,49 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
         return stops;
     }
 
+    /** Returns the same nodes, with the primary first and restarted in place. */
+    public static List<RestartStep> primaryFirst(List<RestartStep> stops) {
+        return Stream.concat(
+                        stops.stream()
+                                .filter(RestartStep::moves)
+                                .map(
+                                        stop ->
+                                                RestartStep.waitingInPlace(
+                                                        stop.node(), stop.pending())),
+                        stops.stream().filter(stop -> !stop.moves()))
+                .toList();
+    }
+
+    /**
+     * Returns whether the declared parameters have yet to be written to the nodes, or a restart
+     * that they need has yet to be observed.
+     */
+    public boolean awaitsParameters(Optional<ParameterReport> report) {
+        return report.map(
+                        known ->
+                                !known.declared().equals(spec.parameters())
+                                        || known.nodes().stream()
+                                                .anyMatch(
+                                                        node ->
+                                                                !pending(node.node())
+                                                                        .containsAll(
+                                                                                node
+                                                                                        .pendingRestart())))
+                .orElse(!spec.parameters().isEmpty());
+    }
+
+    /** Returns whether a node responds, and none of the step's settings is pending any more. */
+    public boolean runsWithNewSettings(RestartStep stop) {
+        return evidence.state(stop.node()).isPresent()
+                && Collections.disjoint(pending(stop.node()), stop.pending());
+    }
+
+    private List<String> pending(String node) {
+        return evidence.state(node).map(NodeState::pendingRestart).orElse(List.of());
+    }
+
     private void add(List<RestartStep> stops, String node, @Nullable String only) {
-        List<String> pending =
-                evidence.state(node).map(NodeState::pendingRestart).orElse(List.of());
+        List<String> pending = pending(node);
         if (only == null ? !pending.isEmpty() : only.equals(node)) {
             stops.add(RestartStep.waiting(node, node.equals(topology.primary()), pending));
         }
@@ -104,13 +147,14 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
      * if its restart is complete.
      */
     public Optional<String> incompleteReason(RestartStep stop) {
-        List<String> left =
-                new ArrayList<>(
-                        evidence.state(stop.node())
-                                .map(NodeState::pendingRestart)
-                                .orElse(List.of()));
+        List<String> left = new ArrayList<>(pending(stop.node()));
         left.retainAll(stop.pending());
-        Optional<String> out = notInSyncReason(stop.node());
+        Optional<String> out =
+                !stop.inPlace()
+                        ? notInSyncReason(stop.node())
+                        : evidence.state(stop.node()).isEmpty()
+                                ? Optional.of(stop.node() + " is unreachable")
+                                : reasonToWait();
         return out.isEmpty() && !left.isEmpty()
                 ? Optional.of(stop.node() + " still has a pending restart for " + left)
                 : out;

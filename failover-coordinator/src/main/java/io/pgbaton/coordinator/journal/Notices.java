@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.journal;
 
 import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Key;
@@ -55,6 +56,16 @@ public final class Notices {
     /** Stores the outlook: what would happen if one more component failed. */
     public void outlook(FailureForecast outlook) {
         keys.put(Key.outlook(cluster), outlook, 0);
+    }
+
+    /** Returns the stored comparison of {@code spec.parameters} with the nodes. */
+    public Optional<ParameterReport> parameters() {
+        return keys.value(Key.parameters(cluster));
+    }
+
+    /** Stores the comparison of the parameters, or deletes it if the argument is null. */
+    public void parameters(@Nullable ParameterReport report) {
+        keys.put(Key.parameters(cluster), report, 0);
     }
 
     /**

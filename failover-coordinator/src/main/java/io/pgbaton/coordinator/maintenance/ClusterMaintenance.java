@@ -1,10 +1,13 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.parameters.ParameterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.Set;
@@ -19,6 +22,8 @@ public final class ClusterMaintenance implements AutoCloseable {
     private final JournalStore book;
     private final StreamingMaintenance maintenance;
     private final RejoinRestarts restarts;
+    private final BackgroundTasks tasks = new BackgroundTasks();
+    private final ParameterMaintenance parameters;
 
     public ClusterMaintenance(
             DeciderContext decider,
@@ -29,6 +34,8 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.book = book;
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
         this.restarts = new RejoinRestarts(context);
+        this.parameters =
+                new ParameterMaintenance(context.withDialer(decider.dialer()), book, tasks);
     }
 
     /**
@@ -40,6 +47,7 @@ public final class ClusterMaintenance implements AutoCloseable {
     public void maintainWhileServing(Topology topology, Evidence evidence, boolean moved) {
         if (!moved) {
             repairStandbysAndRule(topology, evidence);
+            parameters.maintain(new Promise(topology.epoch(), book.token()));
         }
         restarts.restartNodesThatMustRejoin(topology, evidence, maintenance.diverged());
     }
@@ -69,5 +77,6 @@ public final class ClusterMaintenance implements AutoCloseable {
     @Override
     public void close() {
         maintenance.close();
+        tasks.close();
     }
 }

@@ -10,6 +10,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
 import io.pgbaton.coordinator.domain.NextStart;
+import io.pgbaton.coordinator.parameters.NodeParameters;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.LoginAttempt;
 import io.pgbaton.operations.readiness.ReplicationLoginProbe;
@@ -88,19 +89,25 @@ final class NextStartReader {
         return CompletableFuture.supplyAsync(
                 () -> {
                     Map<String, NextStart> nodes = new TreeMap<>();
+                    Map<String, String> rejected = new TreeMap<>();
                     for (ClusterSpec.Node node : spec.nodes()) {
                         try {
-                            nodes.put(node.name(), read(node, primary));
+                            nodes.put(node.name(), read(node, primary, rejected));
                         } catch (NodeException e) {
                             throw new CompletionException(e);
                         }
                     }
+                    nodes.replaceAll((_, start) -> start.withErrors(rejected.values()));
                     return nodes;
                 },
                 task -> Thread.ofVirtual().name("restart-check").start(task));
     }
 
-    private NextStart read(ClusterSpec.Node node, String primary) throws NodeException {
+    /**
+     * @param rejected receives the declared parameters that kept the node from starting
+     */
+    private NextStart read(ClusterSpec.Node node, String primary, Map<String, String> rejected)
+            throws NodeException {
         List<String> errors =
                 new ArrayList<>(
                         new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
@@ -118,6 +125,9 @@ final class NextStartReader {
         }
         Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, PATIENCE)) {
+            rejected.putAll(
+                    NodeParameters.readRecord(session, PATIENCE)
+                            .rejections(node.name(), spec.parameters()));
             Rows settings = session.query(SETTINGS, PATIENCE);
             Map<String, String> running = byName(settings, "running");
             Map<String, String> configured = byName(settings, "configured");

@@ -40,7 +40,22 @@ final class RestartRuns {
      * none has been started.
      */
     Optional<Ended> startOrPoll(NodeRestart restart, ClusterSpec.Node node) {
-        return runs.computeIfAbsent(node.name(), name -> start(restart, node)).ended;
+        return runs.computeIfAbsent(node.name(), name -> launch(restart, node)).ended;
+    }
+
+    /** Starts a restart of the node. */
+    void start(NodeRestart restart, ClusterSpec.Node node) {
+        runs.put(node.name(), launch(restart, node));
+    }
+
+    /** Returns the result of a node's restart, or empty if it is running or was not started. */
+    Optional<Ended> result(String node) {
+        return Optional.ofNullable(runs.get(node)).flatMap(run -> run.ended);
+    }
+
+    /** Returns whether this decider has started a restart of the node. */
+    boolean wasStarted(String node) {
+        return runs.containsKey(node);
     }
 
     /** Forgets a node's restart, so that the next call of {@link #startOrPoll} starts a new one. */
@@ -48,7 +63,7 @@ final class RestartRuns {
         runs.remove(node);
     }
 
-    private static Run start(NodeRestart restart, ClusterSpec.Node node) {
+    private static Run launch(NodeRestart restart, ClusterSpec.Node node) {
         Run run = new Run();
         Thread.ofVirtual()
                 .name("rolling-restart-" + node.name())

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * each only while all others are in sync. Then requests a switchover, after which the old primary
  * is restarted as after any switchover ({@link RejoinRestarts}). A node that does not come back
  * stops the rolling restart. At the start, and again before each node's turn, all remaining nodes
- * must pass the {@link RestartCheck}.
+ * must pass the {@link RestartCheck}. If a limit is lowered, the primary is restarted first instead
+ * ({@link InPlaceRestart}).
  *
  * <p>Progress is stored in etcd before each action. A successor of the decider continues from
  * there, and restarts the current standby once more.
@@ -47,8 +48,15 @@ public final class RollingRestarts {
      */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+    /** How long a request waits for changed parameters to be applied and observed. */
+    private static final Duration PARAMETER_WAIT = Duration.ofSeconds(20);
+
+    /** How long a standby may take to replay the restart of its primary. */
+    private static final Duration REPLAY_WAIT = Duration.ofSeconds(30);
+
     private final RecoveryContext context;
     private final JournalStore book;
+    private final InPlaceRestart inPlace;
     private final RestartRuns runs = new RestartRuns();
     private final Supplier<CompletableFuture<Map<String, NextStart>>> reader;
 
@@ -76,6 +84,7 @@ public final class RollingRestarts {
         this.context = context;
         this.book = book;
         this.reader = reader;
+        this.inPlace = new InPlaceRestart(book.requests());
     }
 
     /**
@@ -89,6 +98,9 @@ public final class RollingRestarts {
         readingWanted = false;
         RestartRequest request = book.requests().restart().orElse(null);
         if (request == null || request.hasEnded()) {
+            if (request != null && judgement.verdict() instanceof Verdict.Healthy) {
+                inPlace.release();
+            }
             return;
         }
         RestartPlan plan = new RestartPlan(context.spec(), topology, evidence);
@@ -101,15 +113,80 @@ public final class RollingRestarts {
             startNodeWhenReady(request, stop, judgement, plan);
         } else if (stop.moves()) {
             handlePrimary(request, stop, plan);
+        } else if (stop.inPlace()) {
+            restartInPlace(request, stop, judgement, plan);
         } else {
             restarted(request, stop, plan);
         }
+    }
+
+    /**
+     * Allows a failover again if a primary that is restarted in place has really failed. Called
+     * while the primary is convicted.
+     */
+    public void releaseIfPrimaryFailed(Topology topology, Judgement judgement) {
+        if (!inPlace.isHolding()) {
+            return;
+        }
+        InPlaceRestart.failure(judgement.verdict(), runs.result(topology.primary()))
+                .ifPresent(
+                        why -> {
+                            inPlace.release();
+                            book.requests()
+                                    .restart()
+                                    .filter(request -> !request.hasEnded())
+                                    .ifPresent(
+                                            request ->
+                                                    end(
+                                                            request,
+                                                            State.STOPPED,
+                                                            topology.primary()
+                                                                    + " did not come back: "
+                                                                    + why));
+                        });
+    }
+
+    private void restartInPlace(
+            RestartRequest request, RestartStep stop, Judgement judgement, RestartPlan plan) {
+        String node = stop.node();
+        if (!node.equals(plan.topology().primary())) {
+            end(request, State.STOPPED, "the primary changed to " + plan.topology().primary());
+            return;
+        }
+        // A successor of the decider only waits: a second restart would disconnect clients again.
+        Optional<RestartRuns.Ended> ended = runs.result(node);
+        if (runs.wasStarted(node) && ended.isEmpty()) {
+            return;
+        }
+        Optional<String> trouble = ended.flatMap(RestartRuns.Ended::trouble);
+        if (trouble.isPresent()) {
+            inPlace.release();
+            end(request, State.STOPPED, node + " was not restarted: " + trouble.get());
+            return;
+        }
+        Evidence since =
+                ended.map(run -> plan.evidence().since(node, run.timeSinceEnd()))
+                        .orElse(plan.evidence());
+        RestartPlan after = new RestartPlan(plan.spec(), plan.topology(), since);
+        if (judgement.verdict() instanceof Verdict.Healthy && after.runsWithNewSettings(stop)) {
+            inPlace.release();
+        }
+        back(request, stop, after);
     }
 
     private void begin(RestartRequest request, Judgement judgement, RestartPlan plan) {
         Optional<String> objection = objection(request, judgement, plan);
         if (objection.isPresent()) {
             end(request, State.REFUSED, objection.get());
+            return;
+        }
+        if (plan.awaitsParameters(book.notices().parameters())) {
+            if (now().isAfter(request.asked().plus(PARAMETER_WAIT))) {
+                end(
+                        request,
+                        State.REFUSED,
+                        "spec.parameters has not been applied to the nodes yet; see pgbaton status, and try again");
+            }
             return;
         }
         List<RestartStep> stops = plan.stops(request.node());
@@ -129,7 +206,8 @@ public final class RollingRestarts {
 
     private static RestartRequest planned(
             RestartRequest request, List<RestartStep> stops, RestartCheck check) {
-        RestartRequest planned = request.withPlan(stops);
+        RestartRequest planned =
+                request.withPlan(check.inPlace() ? RestartPlan.primaryFirst(stops) : stops);
         return !request.dryRun() || check.unchecked().isEmpty()
                 ? planned
                 : planned.ended(
@@ -165,7 +243,20 @@ public final class RollingRestarts {
                         .filter(stop -> stop.step() != Step.BACK)
                         .map(RestartStep::node)
                         .toList();
-        RestartCheck check = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
+        RestartCheck usual = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
+        // A pod that is deleted hands over its role, so only restart.command restarts in place.
+        boolean primaryFirst =
+                request.waiting()
+                        ? plan.spec().restart() != null && usual.needsPrimaryFirst()
+                        : request.current().filter(RestartStep::inPlace).isPresent();
+        RestartCheck check =
+                new RestartCheck(plan.spec(), plan.topology(), usual.nodes(), left, primaryFirst);
+        if (!primaryFirst
+                && stops.stream().anyMatch(RestartStep::inPlace)
+                && left.stream().anyMatch(check::awaitsReplay)
+                && now().isBefore(lastStep(request).plus(REPLAY_WAIT))) {
+            return Optional.empty();
+        }
         Optional<String> objection =
                 check.objection()
                         .or(
@@ -215,16 +306,27 @@ public final class RollingRestarts {
     /** Starts this node's turn once the primary is healthy and all standbys are in sync. */
     private void startNodeWhenReady(
             RestartRequest request, RestartStep stop, Judgement judgement, RestartPlan plan) {
-        if (stop.moves() != stop.node().equals(plan.topology().primary())) {
+        if ((stop.moves() || stop.inPlace()) != stop.node().equals(plan.topology().primary())) {
             end(request, State.STOPPED, "the primary changed to " + plan.topology().primary());
             return;
         }
-        Optional<String> unwell = unwell(judgement, plan);
+        Optional<String> unwell =
+                unwell(judgement, plan)
+                        .or(
+                                () ->
+                                        book.requests()
+                                                .holdInForce(now())
+                                                .filter(_ -> stop.inPlace())
+                                                .map(Hold::describe));
         if (unwell.isEmpty()) {
             // The primary is checked when its switchover is requested.
             if (stop.moves() || checkRemainingNodes(request, request.stops(), plan).isPresent()) {
                 runs.forget(stop.node());
                 book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
+                if (stop.inPlace()) {
+                    inPlace.hold(request, stop.node(), now(), context.restart().maxDuration());
+                    runs.start(context.restart(), context.spec().nodeOrThrow(stop.node()));
+                }
             }
         } else if (now().isAfter(lastStep(request).plus(PATIENCE))) {
             end(request, State.STOPPED, unwell.get());

@@ -40,7 +40,7 @@ public record NodeAccess(
      * Returns a copy of this access whose guard also aborts the next step once {@code wanted}
      * returns false.
      */
-    NodeAccess whileWanted(BooleanSupplier wanted) {
+    public NodeAccess whileWanted(BooleanSupplier wanted) {
         StepGuard both =
                 step -> {
                     if (!wanted.getAsBoolean()) {
@@ -93,7 +93,7 @@ public record NodeAccess(
      * requested the reload still responds afterwards, because a server that is shutting down does
      * not reload. That session must also check which values the files contain.
      */
-    void awaitPostmaster(String node) throws NodeException {
+    public void awaitPostmaster(String node) throws NodeException {
         dialer.ping(address(node), lookLogin(), timing.step());
     }
 

@@ -78,6 +78,11 @@ public final class OperatorRequests {
         return switchovers.handleRequest(topology, judgement, evidence);
     }
 
+    /** Ends the hold of an in-place restart if the convicted primary has really failed. */
+    public void releaseRestartHold(Topology topology, Judgement judgement) {
+        restarts.releaseIfPrimaryFailed(topology, judgement);
+    }
+
     /** Returns whether a switchover by policy was due in the last round, but was blocked. */
     public boolean wasPolicySwitchoverBlocked() {
         return policy.wasBlocked();

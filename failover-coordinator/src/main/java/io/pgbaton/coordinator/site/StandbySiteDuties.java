@@ -15,6 +15,7 @@ import io.pgbaton.coordinator.domain.SiteRole;
 import io.pgbaton.coordinator.domain.SiteSnapshot;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.journal.SiteStore;
+import io.pgbaton.coordinator.parameters.ParameterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.SqlFence;
 import io.pgbaton.operations.alerts.AlertClock;
@@ -41,12 +42,18 @@ final class StandbySiteDuties {
     private final SiteContext site;
     private final OwnRestarts restarts;
     private final ReadinessWatch readiness;
+    private final ParameterMaintenance parameters;
     private FollowerWatch parts;
 
     StandbySiteDuties(SiteContext site, OwnRestarts restarts, ReadinessWatch readiness) {
         this.site = site;
         this.restarts = restarts;
         this.readiness = readiness;
+        this.parameters =
+                new ParameterMaintenance(
+                        site.recovery().withDialer(site.decider().dialer()),
+                        site.book(),
+                        site.chores());
         this.parts = watch(site);
     }
 
@@ -170,6 +177,8 @@ final class StandbySiteDuties {
                                 }));
         if (site.book().openJournal().isEmpty()) {
             parts.check(topology);
+            // The remote decider's token is unknown here, and setting parameters raises no promise.
+            parameters.maintain(new Promise(topology.epoch(), Long.MAX_VALUE));
         }
         if (readiness.due()) {
             // The remote decider's token is unknown here. Using the highest token is safe,

@@ -39,6 +39,50 @@ class RestartCheckTest {
     }
 
     @Test
+    void shouldRestartThePrimaryFirstOnlyIfItLowersALimitAndRaisesNone() {
+        // Then
+        assertThat(inPlace().needsPrimaryFirst()).isFalse();
+
+        // When
+        nodes.configure(CONNECTIONS, "100", ALL);
+
+        // Then
+        assertThat(inPlace().needsPrimaryFirst()).isTrue();
+        assertThat(inPlace().objection()).isEmpty();
+
+        // When
+        nodes.configure("max_wal_senders", "20", ALL);
+
+        // Then
+        assertThat(inPlace().needsPrimaryFirst()).isFalse();
+        assertThat(inPlace().objection().orElseThrow()).contains("max_wal_senders is raised");
+    }
+
+    @Test
+    void shouldNotRestartThePrimaryInPlaceIfAStandbyLowersALimitFurther() {
+        // Given
+        nodes.configure(CONNECTIONS, "100", ALL).configure(CONNECTIONS, "90", "pg3");
+
+        // Then
+        assertThat(inPlace().objection().orElseThrow()).contains("pg3 would not start");
+    }
+
+    @Test
+    void shouldAwaitTheReplayOfThePrimarysStartOnlyForALowerLimit() {
+        // Given
+        nodes.delayed("pg2").delayed("pg3").configure(CONNECTIONS, "100", "pg1", "pg3");
+
+        // Then
+        assertThat(inPlace().awaitsReplay("pg3")).isTrue();
+        assertThat(inPlace().awaitsReplay("pg2")).isFalse();
+    }
+
+    private RestartCheck inPlace() {
+        return new RestartCheck(
+                fixture.context.spec(), fixture.topology("pg1"), nodes.now(), List.of(ALL), true);
+    }
+
+    @Test
     void shouldLowerALimitOnTheStandbysOnceThePrimaryRunsWithIt() {
         // Given
         nodes.configure(CONNECTIONS, "100", ALL).restarted("pg1");

@@ -7,7 +7,6 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
-import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
@@ -121,25 +120,19 @@ class RollingRestartIT {
 
     @Test
     @Tag("long-recovery")
-    void shouldLowerALimitByTheStepsThatTheRefusalNames() throws SQLException {
+    void shouldLowerALimitThatWasChangedByHand() throws SQLException {
         // Given
         String primary = ADOPTED.topology().primary();
         setLocks("set max_locks_per_transaction = 32");
         await().atMost(SOON)
+                .ignoreException(LabFailure.class)
                 .untilAsserted(
                         () ->
-                                assertThat(refusal("restart", "--dry-run"))
-                                        .contains(
-                                                "lowered from 64 to 32",
-                                                "restart PostgreSQL on " + primary));
-        assertThat(refusal("restart")).contains("nothing was changed");
+                                assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
+                                        .contains("pg1", "pg2", "pg3", "in place"));
 
         // When
-        LabAdoption.cli(lab, "hold", "--reason", "restart of " + primary);
-        Commands.run(lab.restartScript().path().toString(), primary);
-        Health.await(lab);
-        LabAdoption.cli(lab, "release");
-        restartOnceItIsAllowed();
+        LabAdoption.cli(lab, "restart");
 
         // Then
         assertThat(ADOPTED.topology().primary()).isEqualTo(primary);
@@ -185,16 +178,6 @@ class RollingRestartIT {
             standby.asSuperuser("ALTER SYSTEM RESET shared_preload_libraries");
             primary.asSuperuser("ALTER FUNCTION pgbaton.hidden() RENAME TO unusable_files");
         }
-    }
-
-    private static void restartOnceItIsAllowed() {
-        await().atMost(SOON)
-                .ignoreException(LabFailure.class)
-                .until(
-                        () ->
-                                LabAdoption.cli(lab, "restart", "--dry-run")
-                                        .contains("in this order"));
-        LabAdoption.cli(lab, "restart");
     }
 
     private static void setLocks(String how) {

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.cluster.domain.ManagedParameters;
 import io.pgbaton.cluster.domain.SiteNote;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
@@ -53,6 +54,7 @@ class NativeReflectionTest {
         Arrays.stream(EventType.values()).forEach(type -> add(type.record(), written));
         add(ClusterStatus.class, written);
         add(MeasuredSwitchover.class, written);
+        add(ManagedParameters.class, written);
         add(TakenBackup.class, written);
         Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
         // Two cluster specs are compared by their JSON when a cluster file is applied.

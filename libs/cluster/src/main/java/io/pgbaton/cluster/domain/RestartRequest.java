@@ -48,11 +48,17 @@ public record RestartRequest(
      * The restart of one node within a rolling restart.
      *
      * @param moves whether the node is the primary, so that a switchover precedes its restart
+     * @param inPlace whether the node is the primary, and is restarted without a switchover
      * @param pending the settings that require the restart
      * @param since when the current step started; null before the first step
      */
     public record RestartStep(
-            String node, boolean moves, List<String> pending, Step step, @Nullable Instant since) {
+            String node,
+            boolean moves,
+            boolean inPlace,
+            List<String> pending,
+            Step step,
+            @Nullable Instant since) {
 
         public RestartStep {
             pending = List.copyOf(pending);
@@ -60,11 +66,16 @@ public record RestartRequest(
 
         /** Creates the entry for a node whose restart has not started yet. */
         public static RestartStep waiting(String node, boolean moves, List<String> pending) {
-            return new RestartStep(node, moves, pending, Step.WAITS, null);
+            return new RestartStep(node, moves, false, pending, Step.WAITS, null);
+        }
+
+        /** Creates the entry for a primary that is restarted first, to lower a limit. */
+        public static RestartStep waitingInPlace(String node, List<String> pending) {
+            return new RestartStep(node, false, true, pending, Step.WAITS, null);
         }
 
         RestartStep in(Step next, Instant now) {
-            return new RestartStep(node, moves, pending, next, now);
+            return new RestartStep(node, moves, inPlace, pending, next, now);
         }
     }
 

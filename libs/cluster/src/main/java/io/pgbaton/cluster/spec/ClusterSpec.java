@@ -5,9 +5,11 @@ import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Epoch;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code pools} contain only those of the local site
  * @param allowedDifferences names of intended differences between the primary and its standbys,
  *     which are not reported
+ * @param parameters the PostgreSQL parameters of all nodes, by their names in lower case
  */
 public record ClusterSpec(
         String name,
@@ -41,7 +44,8 @@ public record ClusterSpec(
         @Nullable Backup backup,
         Reads reads,
         @Nullable Sites sites,
-        List<String> allowedDifferences) {
+        List<String> allowedDifferences,
+        SortedMap<String, String> parameters) {
 
     /** Creates the specification of a cluster with plain streaming replication and no backups. */
     public ClusterSpec(
@@ -70,7 +74,8 @@ public record ClusterSpec(
                 null,
                 Reads.DEFAULT,
                 null,
-                List.of());
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     /** The software that performs failovers: pgbaton itself ({@code STREAMING}) or Patroni. */
@@ -414,7 +419,8 @@ public record ClusterSpec(
                 backup,
                 reads,
                 both,
-                allowedDifferences);
+                allowedDifferences,
+                parameters);
     }
 
     /**

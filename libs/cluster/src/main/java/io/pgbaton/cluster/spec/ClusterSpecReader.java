@@ -149,7 +149,8 @@ public final class ClusterSpecReader {
                         BackupReader.read(section, name),
                         Reads.read(section),
                         null,
-                        allowedDifferences(section));
+                        allowedDifferences(section),
+                        Parameters.read(section));
         section.reportUnknownKeys();
         return sites.validatedLocalView(spec);
     }

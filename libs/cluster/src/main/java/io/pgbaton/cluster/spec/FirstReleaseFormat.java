@@ -22,7 +22,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class FirstReleaseFormat {
 
     /** The sections of {@code spec} that were added after the first release. */
-    private static final Set<String> LATER = Set.of("backup", "reads", "allowedDifferences");
+    private static final Set<String> LATER =
+            Set.of("backup", "reads", "allowedDifferences", "parameters");
 
     private FirstReleaseFormat() {}
 

@@ -2,6 +2,7 @@ package io.pgbaton.cluster.spec;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -30,6 +31,8 @@ final class PatroniReader {
                     "pgbaton archives WAL only for clusters whose failovers it performs; remove the section and keep your own backups",
                     "sites",
                     "two sites are supported only with engine: streaming; remove the section",
+                    "parameters",
+                    "use patronictl edit-config; remove the section",
                     "rejoin",
                     "Patroni rejoins old primaries itself; remove the section");
 
@@ -89,7 +92,8 @@ final class PatroniReader {
                         null,
                         Reads.read(spec),
                         null,
-                        ClusterSpecReader.allowedDifferences(spec));
+                        ClusterSpecReader.allowedDifferences(spec),
+                        Collections.emptySortedMap());
         spec.reportUnknownKeys();
         return read;
     }

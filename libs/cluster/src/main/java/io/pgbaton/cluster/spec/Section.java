@@ -218,6 +218,11 @@ final class Section {
         return entry != null && entry.value() instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
+    /** Returns the keys of a section whose keys the user chooses. */
+    List<String> keys() {
+        return List.copyOf(entries.keySet());
+    }
+
     boolean has(String key) {
         return entries.containsKey(key);
     }

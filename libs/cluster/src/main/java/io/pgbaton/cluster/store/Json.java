@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.events.EventCodec;
 import java.io.UncheckedIOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the values stored in etcd to and from JSON. The format is the same as for events: times
@@ -38,6 +39,16 @@ public final class Json {
             return MAPPER.writeValueAsString(value);
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException("cannot serialize " + value, e);
+        }
+    }
+
+    /** Parses a JSON value, or returns the fallback if the text is null or invalid. */
+    public static <T> T readOr(@Nullable String json, Class<T> type, T fallback) {
+        try {
+            T value = json == null ? null : MAPPER.readValue(json, type);
+            return value == null ? fallback : value;
+        } catch (JsonProcessingException e) {
+            return fallback;
         }
     }
 

@@ -11,6 +11,7 @@ import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
@@ -183,6 +184,11 @@ public record Key<T>(String path, Class<T> type) {
     /** Returns the key of the forecast of what would happen if one more component failed. */
     public static Key<FailureForecast> outlook(String cluster) {
         return new Key<>(clusterPrefix(cluster) + "outlook", FailureForecast.class);
+    }
+
+    /** Returns the key of the latest comparison of {@code spec.parameters} with the nodes. */
+    public static Key<ParameterReport> parameters(String cluster) {
+        return new Key<>(clusterPrefix(cluster) + "parameters", ParameterReport.class);
     }
 
     public static Key<Hold> hold(String cluster) {

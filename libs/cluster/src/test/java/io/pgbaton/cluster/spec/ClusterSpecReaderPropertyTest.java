@@ -9,8 +9,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -134,7 +136,11 @@ class ClusterSpecReaderPropertyTest {
                 null,
                 random.nextBoolean()
                         ? List.of()
-                        : List.of("TimeZone", "slot:cdc", "pg_hba.conf:app@pg1"));
+                        : List.of("TimeZone", "slot:cdc", "pg_hba.conf:app@pg1"),
+                new TreeMap<>(
+                        random.nextBoolean()
+                                ? Map.of()
+                                : Map.of("work_mem", random.nextInt(99) + "MB", "jit", "off")));
     }
 
     private static Backup backup(Random random, String cluster) {

@@ -49,6 +49,7 @@ final class SchemaSamples {
               - { name: behind, type: pgpool, admin: "pool:9898", port: 5000, databases: [orders],
                   credentials: { user: p, passwordFile: /p } }
             allowedDifferences: [timezone]
+            parameters: {}
             backup: { engine: pgbackrest, repository: /repository, stanza: main, schedule: 0 1 * * *,
               incremental: 0 5 * * *, from: standby, drills: 0 4 * * 0, timeZone: Europe/Berlin, keep: 3 }
             """;

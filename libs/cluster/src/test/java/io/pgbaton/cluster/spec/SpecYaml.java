@@ -93,6 +93,9 @@ final class SpecYaml {
         yaml.append(
                 "  reads: { maxLag: %s, whenNone: %s }\n"
                         .formatted(Quantity.format(reads.maxLag()), lower(reads.whenNone())));
+        yaml.append("  parameters: ")
+                .append(spec.parameters().toString().replace("=", ": "))
+                .append('\n');
         yaml.append("  allowedDifferences: ").append(spec.allowedDifferences()).append('\n');
         return yaml.toString();
     }

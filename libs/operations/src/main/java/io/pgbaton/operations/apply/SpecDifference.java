@@ -56,6 +56,7 @@ final class SpecDifference {
         if (spec.sites() != null) {
             duration(values, "sites.maxLag", spec.sites().maxLag());
         }
+        spec.parameters().forEach((name, value) -> values.put("parameters." + name, value));
         command(values, "fence.timeout", spec.fence());
         command(values, "restart.timeout", spec.restart());
         return values;

@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,7 +116,8 @@ final class ServerRules {
                 null,
                 Reads.DEFAULT,
                 null,
-                List.of());
+                List.of(),
+                Collections.emptySortedMap());
     }
 
     private ClusterSpec.Node node(Server server) {

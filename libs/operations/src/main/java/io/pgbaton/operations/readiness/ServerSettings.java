@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.operations.adoption.ServerVersion;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,18 +46,6 @@ public record ServerSettings(
                     "recovery_target_xid");
 
     /**
-     * The settings that must not be lower on a standby than on its primary (PostgreSQL manual, "Hot
-     * Standby").
-     */
-    static final List<String> LIMITS =
-            List.of(
-                    "max_connections",
-                    "max_worker_processes",
-                    "max_wal_senders",
-                    "max_prepared_transactions",
-                    "max_locks_per_transaction");
-
-    /**
      * The name of the timeout for idle replication slots, which exists from PostgreSQL 18 and is in
      * seconds.
      */
@@ -67,7 +56,7 @@ public record ServerSettings(
             Stream.of(
                             WRITTEN,
                             TARGETS,
-                            LIMITS,
+                            Parameters.LIMITS,
                             List.of(
                                     "server_version_num",
                                     "recovery_target_timeline",

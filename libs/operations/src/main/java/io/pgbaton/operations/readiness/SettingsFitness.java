@@ -2,6 +2,7 @@ package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -67,7 +68,7 @@ final class SettingsFitness {
             written();
         }
         targets();
-        ServerSettings.LIMITS.forEach(this::checkLimit);
+        Parameters.LIMITS.forEach(this::checkLimit);
         if (settings.isOffAtNextStart("hot_standby")) {
             tell(
                     "hot_standby",
@@ -306,7 +307,7 @@ final class SettingsFitness {
                 .map(NodeFitness::settings)
                 .anyMatch(
                         primary ->
-                                ServerSettings.LIMITS.stream()
+                                Parameters.LIMITS.stream()
                                         .anyMatch(
                                                 name ->
                                                         settings.next(name)
@@ -322,7 +323,7 @@ final class SettingsFitness {
     private Optional<String> restartPrimaryFirstAdvice() {
         for (Map.Entry<String, NodeFitness> primary : nodes.entrySet()) {
             ServerSettings theirs = primary.getValue().settings();
-            for (String name : ServerSettings.LIMITS) {
+            for (String name : Parameters.LIMITS) {
                 if (!primary.getValue().inRecovery()
                         && theirs.next(name) < theirs.now(name)
                         && settings.next(name) < theirs.now(name)) {

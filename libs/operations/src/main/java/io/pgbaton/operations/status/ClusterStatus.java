@@ -7,6 +7,7 @@ import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param majorUpgrade the major version upgrade that is in progress
  * @param site the state of both sites, as seen by this site's decider; null if the cluster has one
  *     site
+ * @param parameters how the nodes compare with {@code spec.parameters}; null if none are declared
  * @param rejoins the old primaries that have rejoined in this epoch
  * @param toReclone the epoch in which a node's WAL diverged or may have diverged, by node name
  *     (I13)
@@ -63,6 +65,7 @@ public record ClusterStatus(
         @Nullable Restoration restoration,
         @Nullable UpgradeLine majorUpgrade,
         @Nullable SiteReport site,
+        @Nullable ParameterReport parameters,
         List<Rejoin> rejoins,
         SortedMap<String, Epoch> toReclone,
         List<NodeLine> nodes,

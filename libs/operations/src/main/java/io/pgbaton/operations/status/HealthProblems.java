@@ -1,6 +1,7 @@
 package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,10 @@ public final class HealthProblems {
         if (Stream.of(status.switchover(), status.failover(), status.restart())
                 .anyMatch(Objects::nonNull)) {
             found.add("a switchover, failover or restart is pending or in progress");
+        }
+        ParameterReport parameters = status.parameters();
+        if (parameters != null) {
+            parameters.lines().forEach(line -> found.add("parameters: " + line));
         }
         ClusterStatus.UpgradeLine upgrade = status.majorUpgrade();
         if (upgrade != null) {

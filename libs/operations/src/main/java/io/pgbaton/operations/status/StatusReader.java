@@ -7,6 +7,7 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -99,6 +100,7 @@ public final class StatusReader {
                 underWay(value(store, Key.restoration(cluster))),
                 upgrade == null ? null : ClusterStatus.UpgradeLine.of(upgrade),
                 spec == null || spec.sites() == null ? null : value(store, Key.siteReport(cluster)),
+                parameters(store, cluster, spec),
                 rejoins(store, topology, cluster),
                 toReclone(store, cluster),
                 lines,
@@ -155,6 +157,7 @@ public final class StatusReader {
                 null,
                 null,
                 null,
+                null,
                 List.of(),
                 new TreeMap<>(),
                 NodeLines.of(seen, null, null, null, now),
@@ -193,6 +196,20 @@ public final class StatusReader {
                     "the stored cluster file cannot be parsed by this version: " + e.getMessage());
             return null;
         }
+    }
+
+    /** Returns the decider's report, unless it is about an earlier cluster file. */
+    private @Nullable ParameterReport parameters(
+            Store store, String cluster, @Nullable ClusterSpec spec) {
+        ParameterReport report = value(store, Key.parameters(cluster));
+        if (spec == null || (report == null && spec.parameters().isEmpty())) {
+            return null;
+        }
+        if (report == null || !report.declared().equals(spec.parameters())) {
+            notes.add("spec.parameters has not been applied to the nodes yet");
+            return null;
+        }
+        return report;
     }
 
     private static ClusterSpec withAddressesInUse(Store store, ClusterSpec declared) {

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.spec.Parameters;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class Fit {
         this.number = number;
         this.inRecovery = number > 1;
         ServerSettings.NAMES.forEach(name -> set(name, ""));
-        ServerSettings.LIMITS.forEach(name -> set(name, "100"));
+        Parameters.LIMITS.forEach(name -> set(name, "100"));
         Map.of(
                         "recovery_target_timeline", "latest",
                         "hot_standby", "on",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -90,7 +91,7 @@ class SettingsFitnessTest {
         // Given
         int[] values = {first, second, third};
         int most = Math.max(first, Math.max(second, third));
-        for (String limit : ServerSettings.LIMITS) {
+        for (String limit : Parameters.LIMITS) {
             for (int i = 0; i < 3; i++) {
                 put(i + 1, Fit.node(i + 1).set(limit, String.valueOf(values[i])));
             }

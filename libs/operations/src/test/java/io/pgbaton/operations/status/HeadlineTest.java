@@ -315,6 +315,7 @@ class HeadlineTest {
                 null,
                 null,
                 null,
+                null,
                 List.of(),
                 new TreeMap<>(),
                 nodes,

@@ -1,0 +1,176 @@
+package io.pgbaton.cli.node;
+
+import io.pgbaton.cli.CommandException;
+import io.pgbaton.cluster.domain.ManagedParameters;
+import io.pgbaton.cluster.spec.Parameters;
+import io.pgbaton.cluster.store.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The last step before a server starts, which keeps {@code spec.parameters} from preventing the
+ * start (docs/parameters.md). It changes nothing on a node without such parameters.
+ */
+final class StartParameters {
+
+    private final DataDirectory directory;
+    private final PostgresTools binaries;
+    private final Consumer<String> log;
+    private final AutoConf conf;
+    private ManagedParameters record;
+
+    /**
+     * @param log receives progress messages
+     */
+    StartParameters(DataDirectory directory, PostgresTools binaries, Consumer<String> log) {
+        this.directory = directory;
+        this.binaries = binaries;
+        this.log = log;
+        this.conf = DataFiles.readAutoConf(directory.data());
+        this.record =
+                Json.readOr(
+                        conf.get(ManagedParameters.SETTING),
+                        ManagedParameters.class,
+                        ManagedParameters.NONE);
+    }
+
+    /**
+     * Adjusts postgresql.auto.conf. A failure is reported, and does not prevent the start.
+     *
+     * @param declared the cluster file's parameters; empty if they are unknown
+     */
+    void prepare(Map<String, String> declared) {
+        try {
+            if (directory.isStandby()) {
+                raiseMissedLimits(declared);
+            }
+            rollBackIfStartFails();
+            if (directory.isStandby()) {
+                keepLimitsOfPrimary();
+            }
+        } catch (CommandException e) {
+            log.accept("starts without a check of spec.parameters: " + e.getMessage());
+        }
+    }
+
+    /** Raises the limits that were raised while this standby was down, as its primary may have. */
+    private void raiseMissedLimits(Map<String, String> declared) {
+        for (String name : Parameters.LIMITS) {
+            String value = declared.get(name);
+            ManagedParameters.Entry entry = record.entries().get(name);
+            if (value == null
+                    || (entry != null && value.equals(entry.value()) && entry.error() != null)) {
+                continue;
+            }
+            configured(name)
+                    .filter(now -> now < Integer.parseInt(value))
+                    .ifPresent(
+                            now -> {
+                                String fallback =
+                                        entry == null || entry.fallback() == null
+                                                ? now.toString()
+                                                : entry.fallback();
+                                record =
+                                        record.with(
+                                                name,
+                                                new ManagedParameters.Entry(value, fallback, null));
+                                set(name, value, "as spec.parameters declares");
+                            });
+        }
+    }
+
+    /** Delays a lower limit until the standby has replayed the primary's change to that value. */
+    private void keepLimitsOfPrimary() {
+        for (String name : Parameters.LIMITS) {
+            if (record.entries().containsKey(name)) {
+                int needed =
+                        binaries.readControlFile(directory.data()).limits().getOrDefault(name, 0);
+                if (configured(name).filter(now -> now < needed).isPresent()) {
+                    set(
+                            name,
+                            Integer.toString(needed),
+                            "because a standby needs at least its primary's value");
+                }
+            }
+        }
+    }
+
+    /** Rolls back one parameter if that is enough, and otherwise all that need a restart. */
+    private void rollBackIfStartFails() {
+        Map<String, String> fallbacks = new TreeMap<>();
+        record.entries()
+                .forEach(
+                        (name, entry) -> {
+                            if (entry.fallback() != null) {
+                                fallbacks.put(name, entry.fallback());
+                            }
+                        });
+        Optional<String> error = fallbacks.isEmpty() ? Optional.empty() : startError(Map.of());
+        if (error.isEmpty()) {
+            return;
+        }
+        if (startError(fallbacks).isPresent()) {
+            log.accept("may fail to start, but not because of spec.parameters: " + error.get());
+            return;
+        }
+        // Keep each new value with which the server still starts.
+        for (String name : List.copyOf(fallbacks.keySet())) {
+            Map<String, String> fewer = new TreeMap<>(fallbacks);
+            fewer.remove(name);
+            if (!fewer.isEmpty() && startError(fewer).isEmpty()) {
+                fallbacks.remove(name);
+            }
+        }
+        fallbacks.forEach(
+                (name, fallback) -> {
+                    ManagedParameters.Entry entry = record.entries().get(name);
+                    String value = entry == null ? null : entry.value();
+                    record =
+                            record.with(
+                                    name,
+                                    new ManagedParameters.Entry(value, fallback, error.get()));
+                    set(
+                            name,
+                            fallback,
+                            "because it would not start with the new value: " + error.get());
+                });
+    }
+
+    private Optional<String> startError(Map<String, String> overrides) {
+        List<String> options = new ArrayList<>(List.of("-D", directory.data().toString()));
+        options.addAll(
+                List.of("-c", "config_file=" + SeparateConfiguration.file(directory.data())));
+        overrides.forEach((name, value) -> options.addAll(List.of("-c", name + "=" + value)));
+        return new StartTrial(binaries.program("postgres")).error(options);
+    }
+
+    private Optional<Integer> configured(String name) {
+        return Optional.of(SeparateConfiguration.setting(name, directory.data(), binaries))
+                .filter(value -> value.matches("\\d{1,9}"))
+                .map(Integer::valueOf);
+    }
+
+    private void set(String name, String value, String why) {
+        conf.set(name, value);
+        conf.set(ManagedParameters.SETTING, Json.write(record));
+        Path file = directory.data().resolve(DataFiles.AUTO_CONF);
+        Path temporary = file.resolveSibling(DataFiles.AUTO_CONF + ".tmp");
+        try {
+            DataFiles.writeAndSync(temporary, conf.content());
+            Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DataFiles.sync(directory.data());
+        } catch (IOException e) {
+            throw DataFiles.failure("write", file, e);
+        }
+        log.accept("starts with %s = %s, %s".formatted(name, value, why));
+    }
+}

@@ -1,0 +1,78 @@
+package io.pgbaton.coordinator.parameters;
+
+import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.ParameterReport;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.BackgroundTasks;
+import io.pgbaton.coordinator.journal.JournalStore;
+import io.pgbaton.coordinator.recovery.NodeAccess;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Runs a {@link ParameterSync} at intervals outside the decider's thread, and publishes its report.
+ * A cluster that declares no parameters costs no connection.
+ */
+public final class ParameterMaintenance {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final RecoveryContext context;
+    private final JournalStore book;
+    private final BackgroundTasks tasks;
+    private final AtomicReference<Optional<ParameterReport>> finished =
+            new AtomicReference<>(Optional.empty());
+
+    public ParameterMaintenance(RecoveryContext context, JournalStore book, BackgroundTasks tasks) {
+        this.context = context;
+        this.book = book;
+        this.tasks = tasks;
+    }
+
+    /**
+     * Publishes the last pass, and starts the next one if it is due. Call this on the decider's
+     * thread while no journal is open.
+     */
+    public void maintain(Promise promise) {
+        finished.getAndSet(Optional.empty()).ifPresent(this::publish);
+        if (context.spec().parameters().isEmpty() && book.notices().parameters().isEmpty()) {
+            return;
+        }
+        boolean onHold =
+                book.requests()
+                        .holdInForce(context.clock().instant())
+                        .filter(hold -> hold.kind() == Hold.Kind.OPERATOR)
+                        .isPresent();
+        // A pass for an earlier cluster file stops at its next statement.
+        NodeAccess access = context.access(promise).whileWanted(tasks::shouldContinue);
+        tasks.runInBackground(
+                "parameters",
+                INTERVAL,
+                () -> finished.set(new ParameterSync(access, onHold).run()));
+    }
+
+    private void publish(ParameterReport report) {
+        Optional<ParameterReport> wanted =
+                Optional.of(report)
+                        .filter(
+                                r ->
+                                        !r.declared().isEmpty()
+                                                || !r.nodes().stream()
+                                                        .allMatch(ParameterReport.Node::matches));
+        Alert alert = Alert.ofCluster(context, "parameter-drift");
+        List<String> drift = report.driftLines();
+        if (drift.isEmpty()) {
+            alert.clear();
+        } else {
+            alert.raise(Severity.WARNING, String.join("; ", drift));
+        }
+        if (!wanted.equals(book.notices().parameters())) {
+            book.notices().parameters(wanted.orElse(null));
+        }
+    }
+}
