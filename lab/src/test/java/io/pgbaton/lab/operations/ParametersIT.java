@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;
@@ -33,7 +32,7 @@ class ParametersIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    @RegisterExtension static final AdoptedLab CLUSTER = new SharedLab();
+    @RegisterExtension static final SharedLab CLUSTER = new SharedLab();
 
     private final Lab lab = CLUSTER.lab();
 
