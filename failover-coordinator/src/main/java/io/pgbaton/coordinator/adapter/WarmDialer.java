@@ -7,6 +7,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,8 +38,19 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         this.dialer = dialer;
     }
 
-    /** Opens a connection in the background unless one is already kept. Never blocks or fails. */
-    public void warm(NodeAddress address, Login login) {
+    /**
+     * Keeps a connection for each of these logins to each of these nodes, and closes all other kept
+     * connections. Never blocks or fails.
+     */
+    public void keep(List<NodeAddress> nodes, List<Login> logins) {
+        idle.keySet().stream()
+                .filter(kept -> !nodes.contains(kept.address()) || !logins.contains(kept.login()))
+                .forEach(this::drop);
+        nodes.forEach(node -> logins.forEach(login -> warm(node, login)));
+    }
+
+    /** Opens a connection in the background unless one is already kept. */
+    void warm(NodeAddress address, Login login) {
         Kept kept = new Kept(address, login);
         Session known = idle.get(kept);
         if (closed || (known != null && known.isOpen()) || !opening.add(kept)) {

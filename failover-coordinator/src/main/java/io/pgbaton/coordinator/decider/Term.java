@@ -191,9 +191,9 @@ final class Term implements Runnable {
             return;
         }
         warmAt = System.nanoTime() + KEEP_WARM.toNanos();
-        for (ClusterSpec.Node node : now.spec().nodes()) {
-            now.warmLogins().forEach(login -> warm.warm(node.address(), login));
-        }
+        warm.keep(
+                now.spec().nodes().stream().map(ClusterSpec.Node::address).toList(),
+                now.warmLogins());
     }
 
     /**

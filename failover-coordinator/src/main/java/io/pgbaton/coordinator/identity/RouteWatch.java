@@ -12,7 +12,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.domain.Timers;
-import io.pgbaton.coordinator.recovery.HostaddrUpdate;
+import io.pgbaton.coordinator.recovery.ConninfoUpdate;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public final class RouteWatch implements AutoCloseable {
     private final long token;
     private final Timers since;
     private final BackgroundTasks chores = new BackgroundTasks();
-    private final HostaddrUpdate update = new HostaddrUpdate();
+    private final ConninfoUpdate update = new ConninfoUpdate();
     private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
     private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
     private final Map<Pair, Duration> retries = new ConcurrentHashMap<>();
@@ -144,7 +144,7 @@ public final class RouteWatch implements AutoCloseable {
             return false;
         }
         return !pair.target().equals(topology.primary())
-                || update.apply(
+                || update.setHostaddr(
                         context.withDialer(dialer).access(new Promise(topology.epoch(), token)),
                         pair.source(),
                         topology,

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.alerts.GrantsAlert;
 import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
@@ -52,6 +53,7 @@ public final class StreamingMaintenance implements AutoCloseable {
 
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
 
+    private static final Duration LOGIN_AGAIN = Duration.ofSeconds(5);
     private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
 
     /**
@@ -66,6 +68,8 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final RejoinedNodes rejoinedNodes;
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
+    private final ReplicationLoginChange logins = new ReplicationLoginChange();
+    private final NodeDialer dialer;
     private final QuorumRuleMaintenance rule;
     private final GrantsAlert grants;
     private final ArchiveGrant archive;
@@ -87,6 +91,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     public StreamingMaintenance(
             DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
         this.context = context;
+        this.dialer = decider.dialer();
         this.leaderAway = decider.leaderAway();
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
         this.held = new HeldStandbys(context);
@@ -137,6 +142,16 @@ public final class StreamingMaintenance implements AutoCloseable {
                     && held.due(node.name(), topology.epoch())) {
                 chores.runInBackground(
                         node.name(), AGAIN, () -> follow(promise, topology, node.name()));
+            } else if (following.contains(node.name())
+                    && logins.isDue(context.spec(), node.name())) {
+                chores.runInBackground(
+                        "login-" + node.name(),
+                        LOGIN_AGAIN,
+                        () ->
+                                logins.apply(
+                                        context.withDialer(dialer).access(promise),
+                                        topology,
+                                        node.name()));
             }
         }
         Set<String> heldOnLine = held.notDiverged(topology.epoch());

@@ -67,6 +67,18 @@ class WarmDialerTest {
     }
 
     @Test
+    void shouldCloseAConnectionWhoseLoginIsNoLongerUsed() {
+        // Given
+        Connection kept = keep();
+
+        // When
+        dialer.keep(List.of(PG2), List.of(ControlSession.login(new Role("new", Path.of("/new")))));
+
+        // Then
+        assertThat(kept.isOpen()).isFalse();
+    }
+
+    @Test
     void shouldReconnectIfTheFirstCheckFindsTheKeptConnectionBroken() throws NodeException {
         // Given
         Connection kept = keep();

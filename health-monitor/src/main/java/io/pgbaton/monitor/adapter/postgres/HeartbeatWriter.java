@@ -68,6 +68,7 @@ public final class HeartbeatWriter implements AutoCloseable {
     private final Duration timeout;
     private @Nullable Session session;
     private @Nullable NodeAddress connected;
+    private @Nullable Login loggedIn;
 
     /**
      * Creates a writer without connecting.
@@ -127,13 +128,14 @@ public final class HeartbeatWriter implements AutoCloseable {
 
     private Session open(NodeAddress to, Login login) throws NodeException {
         Session kept = session;
-        if (kept != null && kept.isOpen() && to.equals(connected)) {
+        if (kept != null && kept.isOpen() && to.equals(connected) && login.equals(loggedIn)) {
             return kept;
         }
         close();
         Session fresh = dialer.connect(to, login, timeout);
         session = fresh;
         connected = to;
+        loggedIn = login;
         fresh.query(SETTINGS, timeout);
         fresh.query(TERMINATE_LEFTOVERS, timeout);
         return fresh;

@@ -72,6 +72,19 @@ class HeartbeatWriterTest {
     }
 
     @Test
+    void shouldReconnectWhenTheRoleChanges() {
+        // Given
+        write();
+        Login other = new Login(new Role("n", Path.of("n")), "postgres", "heartbeat", false);
+
+        // When
+        writer.write(PG1, other, new Epoch(3), Instant.EPOCH);
+
+        // Then
+        assertThat(dials).isEqualTo(2);
+    }
+
+    @Test
     void shouldReportDiskFullWithoutFreeSpaceEvenIfTheRowWasWritten() {
         // Given
         failing.put(ROOM, sql("53100"));

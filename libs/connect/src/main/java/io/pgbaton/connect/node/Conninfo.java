@@ -3,6 +3,7 @@ package io.pgbaton.connect.node;
 import io.pgbaton.cluster.domain.ReplicationRoutes;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,32 @@ public final class Conninfo {
      */
     private static final Pattern HOSTADDR = Pattern.compile("^hostaddr=\\S+ ");
 
+    /**
+     * Matches the parameters up to the login, as {@link #of} writes them. Group 1 is the server.
+     */
+    private static final Pattern LOGIN =
+            Pattern.compile(
+                    "^((?:hostaddr=\\S+ )?host=\\S+ port=\\d+) user='(?:[^'\\\\]|\\\\.)*' passfile='(?:[^'\\\\]|\\\\.)*'");
+
     private Conninfo() {}
+
+    /**
+     * Returns a connection string with another role and password file, and everything else
+     * unchanged. A string that pgbaton did not write is returned as it is.
+     */
+    public static String withLogin(String conninfo, ClusterSpec.Replication replication) {
+        Matcher found = LOGIN.matcher(conninfo);
+        return found.find()
+                ? found.group(1) + login(replication) + conninfo.substring(found.end())
+                : conninfo;
+    }
+
+    private static String login(ClusterSpec.Replication replication) {
+        return " user="
+                + Sql.conninfoValue(replication.user())
+                + " passfile="
+                + Sql.conninfoValue(replication.passFile().toString());
+    }
 
     /**
      * Returns whether two values name the same primary and login. They may differ in {@code
@@ -59,10 +85,7 @@ public final class Conninfo {
                 + Sql.conninfoValue(to.host())
                 + " port="
                 + to.port()
-                + " user="
-                + Sql.conninfoValue(replication.user())
-                + " passfile="
-                + Sql.conninfoValue(replication.passFile().toString())
+                + login(replication)
                 + replication.options().entrySet().stream()
                         .map(option -> " " + option.getKey() + "=" + value(option))
                         .collect(Collectors.joining());

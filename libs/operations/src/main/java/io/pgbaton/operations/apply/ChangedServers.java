@@ -4,6 +4,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.connect.node.NodeDialer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -24,11 +25,15 @@ public final class ChangedServers {
         this.known = known;
         this.trust = trust;
         this.nodes = ServerCheck.nodesToCheck(before, known, trust);
+        String primary = known.topology().primary();
         this.access =
                 new AccessCheck(
                         before,
                         known.declared(),
-                        known.effective().nodeOrThrow(known.topology().primary()).address());
+                        known.effective().nodes().stream()
+                                .sorted(Comparator.comparing(node -> !node.name().equals(primary)))
+                                .map(ClusterSpec.Node::address)
+                                .toList());
     }
 
     boolean isEmpty() {

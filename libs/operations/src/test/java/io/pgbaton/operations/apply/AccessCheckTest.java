@@ -12,6 +12,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -53,8 +54,43 @@ class AccessCheckTest {
         // Then
         assertThat(report.objections()).isEmpty();
         assertThat(report.notes())
-                .hasSize(2)
+                .hasSize(3)
                 .allMatch(note -> note.contains("could not be checked"));
+    }
+
+    @Test
+    void shouldRefuseARoleThatOnlyOneStandbyRejects() {
+        // When
+        ServerReport report =
+                check(
+                        FILE.replace("user: m,", "user: other,"),
+                        (address, login) ->
+                                !login.role().user().equals("other")
+                                        || !address.node().equals("pg3"));
+
+        // Then
+        assertThat(report.objections())
+                .singleElement()
+                .asString()
+                .contains("spec.credentials.monitor: the new value fails", "pg3");
+    }
+
+    @Test
+    void shouldRefuseUsersThatThePoolRejects() {
+        // When
+        ServerReport report =
+                check(
+                        FILE.replace("user: m,", "user: other,")
+                                .replace("user: b,", "user: other,"),
+                        (address, login) ->
+                                !login.role().user().equals("other")
+                                        || !address.node().equals("rw"));
+
+        // Then
+        assertThat(report.objections())
+                .map(objection -> objection.substring(0, objection.indexOf(':')))
+                .containsExactly(
+                        "the credentials of pool rw", "spec.credentials.monitor through pool rw");
     }
 
     @Test
@@ -73,14 +109,15 @@ class AccessCheckTest {
                     return new FakeSession() {
                         @Override
                         public Rows query(String sql, Duration timeout) {
-                            throw new AssertionError(sql);
+                            assertThat(sql).contains("has_parameter_privilege");
+                            return new Rows(List.of("missing"), List.of());
                         }
                     };
                 };
         return new AccessCheck(
                         before,
                         ClusterSpecReader.read(yaml, "next"),
-                        before.nodeOrThrow("pg1").address())
+                        before.nodes().stream().map(ClusterSpec.Node::address).toList())
                 .run(dialer, ServerReport.NONE);
     }
 }

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -14,12 +15,12 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes only the {@code hostaddr} of a standby that already follows the primary through this
- * epoch's slot. Like a {@link Redial}, this needs no revocation: the upstream node and the slot
- * stay the same (I13). Standbys reconnect one at a time. Thread-safe.
+ * Changes only the {@code hostaddr} or the login of a standby that already follows the primary
+ * through this epoch's slot. Like a {@link Redial}, this needs no revocation: the upstream node and
+ * the slot stay the same (I13). Standbys reconnect one at a time. Thread-safe.
  */
-public final class HostaddrUpdate {
-    private static final Logger LOG = Logger.getLogger(HostaddrUpdate.class);
+public final class ConninfoUpdate {
+    private static final Logger LOG = Logger.getLogger(ConninfoUpdate.class);
     private static final Duration RECONNECT = Duration.ofSeconds(2);
 
     /**
@@ -42,10 +43,35 @@ public final class HostaddrUpdate {
      * @param route the numeric address, or null to have the standby resolve the host name
      * @return false if the change is still outstanding
      */
-    public boolean apply(NodeAccess access, String node, Topology topology, @Nullable String route)
+    public boolean setHostaddr(
+            NodeAccess access, String node, Topology topology, @Nullable String route)
             throws NodeException {
         String wanted =
                 Conninfo.withHostaddr(Conninfo.of(access.spec(), node, topology.primary()), route);
+        return apply(access, node, topology, found -> Conninfo.same(found, wanted) ? wanted : null);
+    }
+
+    /**
+     * Sets the role and password file with which a standby connects to the primary to those of the
+     * cluster file.
+     *
+     * @return false if the change is still outstanding
+     */
+    public boolean setLogin(NodeAccess access, String node, Topology topology)
+            throws NodeException {
+        ClusterSpec.Replication login = access.spec().credentials().replication();
+        return apply(access, node, topology, found -> Conninfo.withLogin(found, login));
+    }
+
+    /** Computes a standby's new {@code primary_conninfo} from the current one. */
+    @FunctionalInterface
+    private interface Change {
+        /** Returns the new value, or null if the current one must not be changed. */
+        @Nullable String of(String found);
+    }
+
+    private boolean apply(NodeAccess access, String node, Topology topology, Change change)
+            throws NodeException {
         turn.lock();
         try {
             Optional<ControlSession> free = access.openControlIfFree(node);
@@ -53,22 +79,23 @@ public final class HostaddrUpdate {
                 return false;
             }
             try (ControlSession control = free.get()) {
-                return apply(control, SlotNames.of(topology.epoch(), node), wanted);
+                return apply(control, SlotNames.of(topology.epoch(), node), change);
             }
         } finally {
             turn.unlock();
         }
     }
 
-    private static boolean apply(ControlSession control, String slot, String wanted)
+    private static boolean apply(ControlSession control, String slot, Change change)
             throws NodeException {
         Map<String, String> files = control.fileSettings("primary_slot_name", "primary_conninfo");
         String found = Redial.stripRedialSpace(files.get("primary_conninfo"));
+        String wanted = change.of(found);
         if (found.equals(wanted)) {
             return true;
         }
         if (!slot.equals(files.get("primary_slot_name"))
-                || !Conninfo.same(found, wanted)
+                || wanted == null
                 || !control.execute("select pg_is_in_recovery()").isTrue()) {
             return false;
         }
@@ -81,7 +108,7 @@ public final class HostaddrUpdate {
         }
         control.set("primary_conninfo", wanted);
         control.reload();
-        LOG.infof("hostaddr of primary_conninfo changed node=%s", control.address().node());
+        LOG.infof("primary_conninfo changed node=%s", control.address().node());
         if (streams) {
             Poll.within(RECONNECT).until(() -> hasReconnected(before, control.execute(STREAM)));
         }
