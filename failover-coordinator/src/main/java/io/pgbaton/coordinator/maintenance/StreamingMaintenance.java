@@ -66,6 +66,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final RejoinedNodes rejoinedNodes;
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
+    private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
     private final GrantsAlert grants;
     private final ArchiveGrant archive;
@@ -150,6 +151,10 @@ public final class StreamingMaintenance implements AutoCloseable {
                 "delayed-slots",
                 SLOTS_AGAIN,
                 () -> slots.maintain(context.access(promise), evidence));
+        chores.runInBackground(
+                "removed-slots",
+                SLOTS_AGAIN,
+                () -> removedSlots.drop(context.access(promise), topology));
         grants.check(evidence);
         duplicates.check(topology, evidence);
         if (archive.due(topology)) {

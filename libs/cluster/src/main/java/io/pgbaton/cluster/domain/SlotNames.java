@@ -45,7 +45,12 @@ public final class SlotNames {
      * Returns the name of the slot through which a node replicates from the given epoch's primary.
      */
     public static String of(Epoch epoch, String node) {
-        return "pgbaton_" + epoch + "_" + suffix(node);
+        return prefix(epoch) + suffix(node);
+    }
+
+    /** Returns the common prefix of the names of an epoch's slots. */
+    public static String prefix(Epoch epoch) {
+        return "pgbaton_" + epoch + "_";
     }
 
     /**
