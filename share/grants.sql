@@ -44,6 +44,9 @@ grant select on pg_file_settings to ${control};
 grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserved_connections
   to ${control};
 
+-- For pgbaton cluster remove, which lets the nodes start without etcd.
+grant alter system on parameter pgbaton.removed to ${control};
+
 -- The parameters that spec.parameters may set. None runs a program, loads code, names a file, or affects
 -- durability or failure detection. To allow another one: grant alter system on parameter NAME to ${control};
 do $$

@@ -98,8 +98,13 @@ final class PrepareCommand implements Callable<Integer> {
         if (directory.wasInterrupted()) {
             tell("is resuming an interrupted run");
         }
+        PrepareOptions options = new PrepareOptions(node, data, bin, reclone, discard);
+        if (ReleasedData.mayStart(directory, node)) {
+            tell("starts without etcd: its cluster was removed from pgbaton");
+            new StartParameters(directory, options.newBinaries(), this::tell).prepare(Map.of());
+            return 0;
+        }
         try (Store store = top.store()) {
-            PrepareOptions options = new PrepareOptions(node, data, bin, reclone, discard);
             int status = new PreparationLoop(top, store, directory, options, this::tell).prepare();
             if (status == 0) {
                 new StartParameters(directory, options.newBinaries(), this::tell)

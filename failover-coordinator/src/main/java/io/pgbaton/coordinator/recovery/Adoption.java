@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.RemovalMarker;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -133,6 +134,9 @@ public final class Adoption {
         QuorumRule rule = plan.rule();
         NodeAccess access = access(rule);
         try (ControlSession primary = access.openControl(rule.primary())) {
+            if (rule.epoch().equals(Epoch.FIRST)) {
+                cancelRemovalOfNonVoters(access, rule);
+            }
             return take(
                     access,
                     primary,
@@ -181,6 +185,23 @@ public final class Adoption {
                     book::adopt);
         } catch (NodeException | HigherPromiseException e) {
             return refused(rule, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Cancels the {@link RemovalMarker} of each standby that cannot be promoted, by raising its
+     * promise. Such a standby of a cluster that was removed in epoch 1 already uses this epoch's
+     * slot, so no repoint would raise it.
+     */
+    private void cancelRemovalOfNonVoters(NodeAccess access, QuorumRule rule) throws NodeException {
+        for (ClusterSpec.Node node : context.spec().nodes()) {
+            if (!node.name().equals(rule.primary()) && !rule.voters().contains(node.name())) {
+                try (ControlSession standby = access.openControl(node.name())) {
+                    if (!standby.readPromise().equals(Promise.NONE)) {
+                        standby.raisePromise();
+                    }
+                }
+            }
         }
     }
 

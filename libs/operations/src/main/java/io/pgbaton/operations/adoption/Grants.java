@@ -143,7 +143,7 @@ public final class Grants {
 
     /**
      * Returns whether the only effect of omitting the grant is that a check reports its result as
-     * unknown.
+     * unknown, or that {@code pgbaton cluster remove} is refused.
      */
     private static boolean isOptional(Grant grant) {
         return Stream.of(
@@ -151,7 +151,8 @@ public final class Grants {
                         "test_replication_login",
                         "locate_server",
                         "library_files",
-                        "unusable_files")
+                        "unusable_files",
+                        "pgbaton.removed")
                 .anyMatch(grant.statement()::contains);
     }
 

@@ -1,0 +1,53 @@
+package io.pgbaton.cli.node;
+
+import io.pgbaton.cli.CommandException;
+import io.pgbaton.cluster.domain.RemovalMarker;
+import io.pgbaton.cluster.domain.SlotNames;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides from a data directory alone whether {@code pgbaton cluster remove} has released it. */
+final class ReleasedData {
+
+    private ReleasedData() {}
+
+    /**
+     * Returns whether the node may start without etcd; false if it has no valid marker.
+     *
+     * @throws CommandException if the cluster was removed, and the node would be a second primary
+     */
+    static boolean mayStart(DataDirectory directory, String node) {
+        if (directory.empty() || directory.wasInterrupted()) {
+            return false;
+        }
+        Path data = directory.data();
+        Optional<RemovalMarker> marker =
+                RemovalMarker.ifValid(
+                        DataFiles.readAutoConf(data).get(RemovalMarker.SETTING),
+                        directory.promise());
+        if (marker.isEmpty()) {
+            return false;
+        }
+        if (directory.isStandby()
+                || (marker.get().namesAsPrimary(node) && hasSlots(data, marker.get()))) {
+            return true;
+        }
+        throw new CommandException(
+                "%s has no standby.signal, and is not the data directory of the primary of this removed cluster, so %s could become a second primary; make it a standby, or see \"Removing a cluster\" in docs/nodes.md"
+                        .formatted(data, node));
+    }
+
+    /** A base backup copies settings but no slots (PostgreSQL manual, "Making a Base Backup"). */
+    private static boolean hasSlots(Path data, RemovalMarker marker) {
+        String prefix = SlotNames.prefix(marker.promise().epoch());
+        Path slots = data.resolve("pg_replslot");
+        try (Stream<Path> entries = Files.list(slots)) {
+            return entries.anyMatch(slot -> String.valueOf(slot.getFileName()).startsWith(prefix));
+        } catch (IOException e) {
+            throw DataFiles.failure("read", slots, e);
+        }
+    }
+}
