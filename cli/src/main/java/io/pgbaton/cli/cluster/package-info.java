@@ -1,0 +1,5 @@
+/** The command {@code pgbaton cluster}. */
+@NullMarked
+package io.pgbaton.cli.cluster;
+
+import org.jspecify.annotations.NullMarked;
