@@ -27,6 +27,9 @@ final class FleetWatch implements AutoCloseable {
     synchronized void reconcile(ClusterView view) {
         servers.compute(view.name(), (_, _) -> view.servers());
         reconcile(WatchPlan.of(view));
+        if (view.spec() == null) {
+            context.measures().removeCluster(view.name());
+        }
     }
 
     /** Updates one cluster's watches to match a plan. */

@@ -3,6 +3,7 @@ package io.pgbaton.monitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import java.time.Duration;
@@ -51,6 +52,11 @@ final class MonitorMetrics {
                 .tags(node(cluster, node).and("result", result))
                 .register(registry)
                 .record(Duration.ofNanos(nanos));
+    }
+
+    /** Removes the metrics of a cluster that is no longer declared. */
+    void removeCluster(String cluster) {
+        Search.in(registry).tag("cluster", cluster).meters().forEach(registry::remove);
     }
 
     private static Tags node(String cluster, String node) {

@@ -86,6 +86,9 @@ public class PoolsService {
                                 view -> {
                                     hosts.accept(view);
                                     pools.accept(view);
+                                    if (view.spec() == null) {
+                                        MeasuredPool.removeCluster(meters, view.name());
+                                    }
                                 }));
         store = opened;
         events = publisher;

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import io.pgbaton.pools.reconcile.PoolIdentity;
 import io.pgbaton.pools.reconcile.PoolMeter;
 import java.time.Duration;
@@ -42,6 +43,11 @@ public final class MeasuredPool implements PoolMeter {
                         .description("Checks that found the pool different from its declared state")
                         .tags(tags)
                         .register(registry);
+    }
+
+    /** Removes the metrics of all pools of a cluster that is no longer declared. */
+    public static void removeCluster(MeterRegistry registry, String cluster) {
+        Search.in(registry).tag("cluster", cluster).meters().forEach(registry::remove);
     }
 
     @Override
