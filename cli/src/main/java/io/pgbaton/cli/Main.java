@@ -5,6 +5,7 @@ import io.pgbaton.cli.backup.BackupCommand;
 import io.pgbaton.cli.backup.DrillCommand;
 import io.pgbaton.cli.backup.RestoreCommand;
 import io.pgbaton.cli.check.CheckCommand;
+import io.pgbaton.cli.cluster.ClusterGroupCommand;
 import io.pgbaton.cli.events.EventsCommand;
 import io.pgbaton.cli.failover.FailoverCommand;
 import io.pgbaton.cli.help.CompletionCommand;
@@ -123,6 +124,7 @@ public final class Main {
         commands.put("site", () -> SiteCommand.withSubcommands(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));
         commands.put("keys", () -> KeysCommand.withSubcommands(top));
+        commands.put("cluster", () -> ClusterGroupCommand.withSubcommands(top));
         commands.put("node", () -> NodeCommand.withSubcommands(top));
         commands.put("options", () -> new OptionsCommand());
         commands.put("completion", () -> new CompletionCommand());

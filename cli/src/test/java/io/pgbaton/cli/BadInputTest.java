@@ -81,6 +81,8 @@ class BadInputTest {
                 "site take --force | --force needs --reason TEXT",
                 "site take --fenced | require --force",
                 "node | Missing required subcommand: prepare",
+                "cluster | Missing required subcommand: remove",
+                "cluster remove | Missing required option: '--reason=TEXT'",
                 "receivers remove | Missing required parameter: 'NAME'",
                 "node prepare --node pg1 | Missing required option: '--data=DIRECTORY'"
             })

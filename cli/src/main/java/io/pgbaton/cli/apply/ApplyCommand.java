@@ -12,6 +12,7 @@ import io.pgbaton.cluster.spec.DocumentKind;
 import io.pgbaton.cluster.spec.Documents;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.apply.Admitted;
@@ -20,6 +21,7 @@ import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.Refused;
 import io.pgbaton.operations.apply.ServerReport;
+import io.pgbaton.operations.removal.RemovedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,6 +117,9 @@ public final class ApplyCommand implements Callable<Integer> {
                     "For a cluster with two sites, name the site that this etcd belongs to. Required the first time (docs/sites.md).")
     private @Nullable String site;
 
+    /** The value of {@code --recover} for the current document, which a removed cluster implies. */
+    private @Nullable String consent;
+
     public ApplyCommand(Pgbaton top) {
         this.top = top;
     }
@@ -181,7 +186,8 @@ public final class ApplyCommand implements Callable<Integer> {
         ClusterFile placed = site == null ? declared : declared.forSite(site);
         ClusterFile wanted = tool == null ? placed : placed.appliedByTool(tool);
         try (Store store = top.store()) {
-            return switch (wanted.check(store, recover)) {
+            consent = recover == null && wasRemoved(store, declared.spec()) ? cluster : recover;
+            return switch (wanted.check(store, consent)) {
                 case Refused refused -> throw new CommandException(refused.message());
                 case Admitted admitted -> {
                     ServerReport servers = new ServerChecks(top, admitted).run(override.trust());
@@ -189,6 +195,12 @@ public final class ApplyCommand implements Callable<Integer> {
                 }
             };
         }
+    }
+
+    private boolean wasRemoved(Store store, ClusterSpec spec) {
+        return store.get(Key.topology(spec.name())).isEmpty()
+                && top.external()
+                        .withClusterDialer(dialer -> RemovedCluster.isRemoved(dialer, spec));
     }
 
     private int apply(Store store, Admitted admitted, ServerReport servers) {
@@ -236,7 +248,7 @@ public final class ApplyCommand implements Callable<Integer> {
         output.printWaiting();
         AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, top.external()::sleep);
         return output.printResult(
-                adoption.await(revision.getAsLong(), recover != null, wait), wait);
+                adoption.await(revision.getAsLong(), consent != null, wait), wait);
     }
 
     private Instant now() {
