@@ -70,6 +70,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final DelayedSlots slots = new DelayedSlots();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
     private final NodeDialer dialer;
+    private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
     private final GrantsAlert grants;
     private final ArchiveGrant archive;
@@ -165,6 +166,10 @@ public final class StreamingMaintenance implements AutoCloseable {
                 "delayed-slots",
                 SLOTS_AGAIN,
                 () -> slots.maintain(context.access(promise), evidence));
+        chores.runInBackground(
+                "removed-slots",
+                SLOTS_AGAIN,
+                () -> removedSlots.drop(context.access(promise), topology));
         grants.check(evidence);
         duplicates.check(topology, evidence);
         if (archive.due(topology)) {
