@@ -6,6 +6,7 @@ import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cli.backup.ArchiveReport;
+import io.pgbaton.cluster.domain.AuditEntry;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.DocumentKind;
@@ -20,6 +21,7 @@ import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.Refused;
 import io.pgbaton.operations.apply.ServerReport;
+import io.pgbaton.operations.audit.AuditLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,6 +220,15 @@ public final class ApplyCommand implements Callable<Integer> {
                             + " was changed concurrently; review the differences with apply"
                             + " --dry-run, then run the command again");
         }
+        new AuditLog(store, cluster)
+                .record(
+                        AuditEntry.succeeded(
+                                now(),
+                                "apply",
+                                author.name(),
+                                override.reason(),
+                                admitted.summary()),
+                        List.of());
         if (admitted.adopted()) {
             new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
             new ServerChecks(top, admitted).awaitParameters(store, wait);

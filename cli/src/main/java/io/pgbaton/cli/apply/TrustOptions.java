@@ -22,18 +22,22 @@ final class TrustOptions {
             names = "--reason",
             paramLabel = "TEXT",
             converter = OneLine.class,
-            description = "State the reason for --trust, which is recorded with the author.")
+            description = "State the reason, which is recorded with the author in the audit log.")
     private @Nullable String reason;
 
     /**
      * Returns the override.
      *
-     * @throws UsageException if only one of the two options is given
+     * @throws UsageException if {@code --trust} is given without a reason
      */
     Trust trust() {
-        if (nodes.isEmpty() != (reason == null)) {
+        if (!nodes.isEmpty() && reason == null) {
             throw new UsageException("--trust NODE and --reason TEXT must be given together");
         }
-        return reason == null ? Trust.NONE : new Trust(nodes, reason);
+        return nodes.isEmpty() || reason == null ? Trust.NONE : new Trust(nodes, reason);
+    }
+
+    @Nullable String reason() {
+        return reason;
     }
 }

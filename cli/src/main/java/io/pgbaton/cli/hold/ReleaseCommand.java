@@ -1,6 +1,8 @@
 package io.pgbaton.cli.hold;
 
+import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Store;
@@ -8,6 +10,7 @@ import io.pgbaton.operations.requests.HoldRequests;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code pgbaton release}. */
@@ -32,13 +35,18 @@ public final class ReleaseCommand extends ClusterCommand {
             description = "Only acknowledge a failover, and keep a hold that an operator has set.")
     private boolean ack;
 
+    @Mixin private final Author author = new Author();
+
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
     public ReleaseCommand(Pgbaton top) {
         super(top);
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        Optional<Hold> held = new HoldRequests(store, cluster).release(ack);
+        Optional<Hold> held =
+                new HoldRequests(store, cluster).release(ack, author.name(), reason.text(), now());
         if (top().json()) {
             top().printJson(Map.of("cluster", cluster, "released", held.isPresent()));
             return 0;

@@ -97,6 +97,24 @@ class ChangedAddressTest {
     }
 
     @Test
+    void shouldListAnApplyAHoldAndAReleaseInTheAuditLog() throws IOException {
+        // Given
+        apply(TYPO, "--trust", "pg2", "--reason", "new rack", "--author", "bob");
+        console.run("hold", "--reason", "disk swap", "--author", "ann");
+        console.run("release", "--reason", "disk replaced", "--author", "eve");
+
+        // When
+        int exit = console.run("audit", "--since", "1h", "--limit", "3");
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(console.out())
+                .containsPattern("apply +bob +succeeded +new rack +~ nodes.pg2.host")
+                .containsPattern("hold +ann +succeeded +disk swap")
+                .containsPattern("release +eve +succeeded +disk replaced");
+    }
+
+    @Test
     void shouldRecordAnOverride() throws IOException {
         // When
         int exit = apply(TYPO, "--trust", "pg2", "--reason", "new rack", "--author", "bob");

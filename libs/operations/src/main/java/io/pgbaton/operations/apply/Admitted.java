@@ -73,6 +73,15 @@ public final class Admitted implements Checked {
         return before.map(old -> SpecDifference.between(old, spec())).orElse(UNREADABLE);
     }
 
+    /**
+     * Returns the names of the changed keys. Their values are omitted, because a parameter or
+     * command may contain a secret.
+     */
+    public String summary() {
+        List<String> names = changes().stream().map(line -> line.split(": ", 2)[0]).toList();
+        return names.isEmpty() ? "cluster file stored" : String.join(", ", names);
+    }
+
     /** Returns why an override does not apply to this file; empty if it does. */
     public Optional<String> trustObjection(Trust trust, Instant now) {
         if (!trust.nodes().isEmpty() && knownServers(now).isEmpty()) {

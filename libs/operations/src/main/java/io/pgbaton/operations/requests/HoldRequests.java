@@ -1,12 +1,16 @@
 package io.pgbaton.operations.requests;
 
+import io.pgbaton.cluster.domain.AuditEntry;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditLog;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Places and releases holds, which prevent a cluster's decider from starting a recovery. */
 public final class HoldRequests {
@@ -29,7 +33,14 @@ public final class HoldRequests {
      */
     public Optional<Hold> hold(Hold next) {
         Optional<Versioned<Hold>> before = store.get(key);
-        if (ConfirmedWrite.put(store, key, before, next).isEmpty()) {
+        AuditEntry entry =
+                AuditEntry.succeeded(
+                        next.since(),
+                        "hold",
+                        next.author(),
+                        next.reason(),
+                        next.until() == null ? "until released" : "until " + next.until());
+        if (!new AuditLog(store, cluster).record(entry, List.of(Change.put(key, before, next)))) {
             throw changedMeanwhile();
         }
         return before.map(Versioned::value);
@@ -44,7 +55,8 @@ public final class HoldRequests {
      * @throws RequestFailedException if {@code ack} is set and the hold is an operator's, or if the
      *     hold was changed concurrently
      */
-    public Optional<Hold> release(boolean ack) {
+    public Optional<Hold> release(
+            boolean ack, String author, @Nullable String reason, Instant now) {
         Optional<Versioned<Hold>> held = store.get(key);
         if (ack && held.filter(h -> h.value().kind() == Hold.Kind.OPERATOR).isPresent()) {
             Hold theirs = held.get().value();
@@ -53,7 +65,15 @@ public final class HoldRequests {
                             .formatted(cluster, theirs.author(), theirs.reason()));
         }
         if (held.isPresent()
-                && ConfirmedWrite.commit(store, Change.delete(key, held.get())).isEmpty()) {
+                && !new AuditLog(store, cluster)
+                        .record(
+                                AuditEntry.succeeded(
+                                        now,
+                                        "release",
+                                        author,
+                                        reason,
+                                        "was " + held.get().value().describe()),
+                                List.of(Change.delete(key, held.get())))) {
             throw changedMeanwhile();
         }
         return held.map(Versioned::value);

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -134,7 +135,7 @@ record RequestClient<T extends OperatorRequest>(
                         known -> {
                             throw new RequestFailedException(standing.apply(known));
                         });
-        if (ConfirmedWrite.put(store, key, before, order).isEmpty()) {
+        if (!new AuditLog(store, cluster).submit(key, before, order)) {
             throw new RequestFailedException(
                     "another %s of %s was requested at the same time; check it with %s"
                             .formatted(noun, cluster, server.look()));
@@ -186,6 +187,7 @@ record RequestClient<T extends OperatorRequest>(
                                     .formatted(noun, server.history()));
                 }
                 if (order.hasEnded()) {
+                    new AuditLog(store, cluster).recordResult(key, order);
                     return order;
                 }
                 if (order.wasStarted()) {
