@@ -1,6 +1,7 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cli.apply.ApplyCommand;
+import io.pgbaton.cli.audit.AuditCommand;
 import io.pgbaton.cli.backup.BackupCommand;
 import io.pgbaton.cli.backup.DrillCommand;
 import io.pgbaton.cli.backup.RestoreCommand;
@@ -111,6 +112,7 @@ public final class Main {
         commands.put("events", () -> new EventsCommand(top));
         commands.put("apply", () -> new ApplyCommand(top));
         commands.put("history", () -> new HistoryCommand(top));
+        commands.put("audit", () -> new AuditCommand(top));
         commands.put("switchover", () -> new SwitchoverCommand(top));
         commands.put("failover", () -> new FailoverCommand(top));
         commands.put("restart", () -> new RestartCommand(top));
