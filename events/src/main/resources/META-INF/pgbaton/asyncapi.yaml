@@ -46,6 +46,8 @@ channels:
         $ref: "#/components/messages/io.pgbaton.node.rejoined"
       io.pgbaton.upgrade.advanced:
         $ref: "#/components/messages/io.pgbaton.upgrade.advanced"
+      io.pgbaton.operation.recorded:
+        $ref: "#/components/messages/io.pgbaton.operation.recorded"
     bindings:
       kafka:
         topic: pgbaton.recovery
@@ -902,6 +904,41 @@ components:
         - payload:
             cluster: orders
             reason: a WAL segment is missing
+            at: 2026-11-21T09:30:00.123456Z
+    io.pgbaton.operation.recorded:
+      name: io.pgbaton.operation.recorded
+      title: OperationRecorded
+      contentType: application/json
+      headers:
+        allOf:
+          - $ref: "#/components/schemas/cloudEvent"
+          - type: object
+            properties:
+              ce_type:
+                const: io.pgbaton.operation.recorded
+              ce_dataschema:
+                const: urn:pgbaton:schema:io.pgbaton.operation.recorded:1
+      payload:
+        schemaFormat: application/schema+json;version=draft-2020-12
+        schema:
+          $ref: schemas/io.pgbaton.operation.recorded.v1.json
+      bindings:
+        kafka:
+          key:
+            type: string
+            description: The cluster's name.
+          bindingVersion: 0.5.0
+      examples:
+        - payload:
+            cluster: orders
+            id: 0b1c7a52-6f1e-4c35-9a57-3f1d2c8e4b60
+            operation: switchover
+            author: ci
+            authentication: token
+            reason: kernel update
+            summary: to=pg2
+            result: SUCCEEDED
+            detail: pg2 replaced pg1 as the primary in epoch 2
             at: 2026-11-21T09:30:00.123456Z
   schemas:
     cloudEvent:

@@ -8,7 +8,10 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The TLS and token options for the health-monitors, analogous to {@link EtcdOptions}. */
+/**
+ * The TLS and token options for the gateway and the health-monitors, analogous to {@link
+ * EtcdOptions}.
+ */
 final class HttpOptions {
 
     private static final String UNSET = ":-" + Option.NULL_VALUE + "}";
@@ -20,7 +23,7 @@ final class HttpOptions {
             defaultValue = "${env:PGBATON_HTTP_TLS_AUTHORITY" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "Verify health-monitors that use HTTPS with the CA certificates in FILE"
+                    "Verify the gateway and the health-monitors with the CA certificates in FILE"
                             + " (environment: PGBATON_HTTP_TLS_AUTHORITY; default: the system's CAs).")
     private @Nullable Path authority;
 
@@ -31,7 +34,7 @@ final class HttpOptions {
             defaultValue = "${env:PGBATON_HTTP_TOKEN_FILE" + UNSET,
             showDefaultValue = Visibility.NEVER,
             description =
-                    "Authenticate to the health-monitors with the token in FILE (environment:"
+                    "Authenticate to the gateway or the health-monitors with the token in FILE (environment:"
                             + " PGBATON_HTTP_TOKEN_FILE).")
     private @Nullable Path tokenFile;
 

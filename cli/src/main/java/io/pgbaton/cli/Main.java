@@ -22,6 +22,7 @@ import io.pgbaton.cli.restart.RestartCommand;
 import io.pgbaton.cli.site.SiteCommand;
 import io.pgbaton.cli.status.StatusCommand;
 import io.pgbaton.cli.switchover.SwitchoverCommand;
+import io.pgbaton.cli.tokens.TokensCommand;
 import io.pgbaton.cli.upgrade.MajorUpgradeCommand;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -101,7 +102,7 @@ public final class Main {
                 .registerConverter(java.time.Instant.class, by(TimestampParser::read))
                 .registerConverter(SinceOption.class, by(SinceOption::read))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionStrategy(Main::execute)
+                .setExecutionStrategy(parsed -> execute(top, parsed))
                 .setExecutionExceptionHandler(new CommandExceptionHandler(top))
                 .setParameterExceptionHandler(Main::usage);
     }
@@ -125,6 +126,7 @@ public final class Main {
         commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(top));
         commands.put("site", () -> SiteCommand.withSubcommands(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));
+        commands.put("tokens", () -> TokensCommand.withSubcommands(top));
         commands.put("keys", () -> KeysCommand.withSubcommands(top));
         commands.put("cluster", () -> ClusterGroupCommand.withSubcommands(top));
         commands.put("node", () -> NodeCommand.withSubcommands(top));
@@ -156,7 +158,12 @@ public final class Main {
      * Runs the parsed command. Rejects {@code pgbaton -h db1 check}, which would otherwise print
      * the help and exit with 0, the status that means that the check found no problem.
      */
-    private static int execute(CommandLine.ParseResult parsed) {
+    private static int execute(Pgbaton top, CommandLine.ParseResult parsed) {
+        for (CommandLine.ParseResult level = parsed; level != null; level = level.subcommand()) {
+            if (level.hasMatchedOption("--etcd")) {
+                top.preferEtcd();
+            }
+        }
         CommandLine.ParseResult command = parsed.subcommand();
         if (command != null
                 && command.commandSpec().userObject() instanceof CheckCommand

@@ -1,8 +1,10 @@
 package io.pgbaton.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.pgbaton.cli.gateway.GatewayClient;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
@@ -97,6 +99,17 @@ public final class Pgbaton {
                     "Query these health-monitors for the status while etcd is unavailable (environment:"
                             + " PGBATON_MONITORS; default: none).")
     private List<String> monitors = List.of();
+
+    @Option(
+            names = "--gateway",
+            scope = ScopeType.INHERIT,
+            paramLabel = "URL",
+            description =
+                    "Use this gateway instead of etcd and Kafka, for status, events, audit and the routine operations (environment:"
+                            + " PGBATON_GATEWAY, which --etcd overrides). See docs/api.md.")
+    private @Nullable String gateway;
+
+    private boolean etcdOnCommandLine;
 
     @Mixin private final HttpOptions httpOptions = new HttpOptions();
 
@@ -194,8 +207,39 @@ public final class Pgbaton {
         return cluster;
     }
 
+    /** Records that the user has typed {@code --etcd}, which overrides {@code PGBATON_GATEWAY}. */
+    void preferEtcd() {
+        etcdOnCommandLine = true;
+    }
+
+    /** Returns a client for the selected gateway, or empty to use etcd. The caller closes it. */
+    public Optional<GatewayClient> gateway() {
+        String url =
+                gateway != null || etcdOnCommandLine
+                        ? gateway
+                        : external.environment().get("PGBATON_GATEWAY");
+        if (url == null || (gateway == null && url.isBlank())) {
+            return Optional.empty();
+        }
+        ServerAddress address;
+        try {
+            address = ServerAddress.parseHttp(url);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(
+                    "--gateway: " + e.getMessage() + "; use the form https://host:port", e);
+        }
+        try {
+            return Optional.of(new GatewayClient(address, httpOptions.access(), external::sleep));
+        } catch (UnusablePem | IllegalArgumentException e) {
+            throw new CommandException("cannot connect to the gateway: " + e.getMessage(), e);
+        }
+    }
+
     /** Connects to etcd. The caller closes the returned store. */
     public Store store() {
+        if (gateway != null) {
+            throw new UsageException("this command needs direct access to etcd; omit --gateway");
+        }
         EtcdAccess access = etcdOptions.access();
         try {
             return external.store(etcd, access);

@@ -26,7 +26,8 @@ public sealed interface Event
                 BackupCompleted,
                 BackupFailed,
                 DrillCompleted,
-                DrillFailed {
+                DrillFailed,
+                OperationRecorded {
 
     /** Returns the cluster's name, which is also the Kafka key. */
     String cluster();

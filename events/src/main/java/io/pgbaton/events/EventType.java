@@ -25,7 +25,8 @@ public enum EventType {
     BACKUP_COMPLETED(BackupCompleted.class, Topic.BACKUPS, "io.pgbaton.backup.completed"),
     BACKUP_FAILED(BackupFailed.class, Topic.BACKUPS, "io.pgbaton.backup.failed"),
     DRILL_COMPLETED(DrillCompleted.class, Topic.BACKUPS, "io.pgbaton.drill.completed"),
-    DRILL_FAILED(DrillFailed.class, Topic.BACKUPS, "io.pgbaton.drill.failed");
+    DRILL_FAILED(DrillFailed.class, Topic.BACKUPS, "io.pgbaton.drill.failed"),
+    OPERATION_RECORDED(OperationRecorded.class, Topic.RECOVERY, "io.pgbaton.operation.recorded");
 
     private final Class<? extends Event> record;
     private final Topic topic;

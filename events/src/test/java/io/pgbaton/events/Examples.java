@@ -120,6 +120,18 @@ final class Examples {
             case BACKUP_FAILED -> new BackupFailed(C, "schedule", 3, "the repository is full", T0);
             case DRILL_COMPLETED -> new DrillCompleted(C, "20261121-020000F", 41_200, 95_400, T0);
             case DRILL_FAILED -> new DrillFailed(C, "a WAL segment is missing", T0);
+            case OPERATION_RECORDED ->
+                    new OperationRecorded(
+                            C,
+                            "0b1c7a52-6f1e-4c35-9a57-3f1d2c8e4b60",
+                            "switchover",
+                            "ci",
+                            "token",
+                            "kernel update",
+                            "to=pg2",
+                            "SUCCEEDED",
+                            "pg2 replaced pg1 as the primary in epoch 2",
+                            T0);
         };
     }
 

@@ -25,6 +25,7 @@ import io.pgbaton.coordinator.adapter.MonitorDirectory;
 import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
+import io.pgbaton.coordinator.audit.AuditRelay;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.decider.DeciderElection;
@@ -49,6 +50,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -90,6 +92,7 @@ public class Coordinator {
     private final FleetFeed fleetFeed;
     private final FleetBudget fleet;
     private final Registration registration;
+    private final AuditRelay audit;
     private final @Nullable KubernetesPods pods;
 
     @Inject
@@ -164,6 +167,32 @@ public class Coordinator {
         meters.gauge("pgbaton.events.queued", publisher, EventPublisher::queued);
         fleetFeed.start();
         feed.start();
+        this.audit =
+                new AuditRelay(
+                        store,
+                        this::relaysAuditLog,
+                        publisher::publish,
+                        () -> publisher.queued() == 0 && !publisher.failing(),
+                        Clock.systemUTC());
+        publisher.onDelivery(audit::acknowledge);
+        audit.start();
+    }
+
+    /**
+     * Returns whether this coordinator publishes an audit log. The global log and the logs of
+     * removed clusters have no decider, so the first cluster's decider publishes them, or every
+     * coordinator if there is no cluster.
+     */
+    private boolean relaysAuditLog(String cluster) {
+        return feed.loaded()
+                && Optional.ofNullable(elections.get(cluster))
+                        .or(
+                                () ->
+                                        elections.entrySet().stream()
+                                                .min(Map.Entry.comparingByKey())
+                                                .map(Map.Entry::getValue))
+                        .map(DeciderElection::isDecider)
+                        .orElse(true);
     }
 
     /**
@@ -312,6 +341,7 @@ public class Coordinator {
         LOG.infof("stopping instance=%s", instance);
         elections.values().forEach(DeciderElection::close);
         registration.close();
+        audit.close();
         if (pods != null) {
             pods.close();
         }

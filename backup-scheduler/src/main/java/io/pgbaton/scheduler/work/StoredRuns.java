@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditLog;
 import io.pgbaton.scheduler.domain.RunPlan;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,6 +71,9 @@ final class StoredRuns {
 
     /** Creates the run for a scheduled time and marks that time as handled, in one transaction. */
     BackupRun createScheduledRun(RunKind kind, Instant at, boolean incremental) {
+        // The result of a requested run would be lost when the new run replaces it.
+        store.get(BackupKeys.run(cluster, kind))
+                .ifPresent(last -> new AuditLog(store, cluster).storeResult(last.value().id()));
         BackupRun run =
                 BackupRun.request(
                         UUID.randomUUID().toString(), BackupRun.SCHEDULE, at, incremental);

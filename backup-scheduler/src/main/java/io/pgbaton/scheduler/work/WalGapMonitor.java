@@ -12,7 +12,8 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.operations.alerts.AlertClock;
-import io.pgbaton.operations.requests.BackupRuns;
+import io.pgbaton.operations.requests.EtcdOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.requests.RequestFailedException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -207,8 +208,10 @@ final class WalGapMonitor implements Runnable {
      */
     private boolean requestBackup() {
         try {
-            new BackupRuns(context.store(), context.cluster(), RunKind.BACKUP, context.clock())
-                    .submit(BackupRun.SCHEDULE);
+            new EtcdOperations(context.store(), context.cluster(), context.clock())
+                    .submit(
+                            new OperationRequest.TakeBackup("the WAL archive has a gap", false),
+                            BackupRun.SCHEDULE);
             return true;
         } catch (RequestFailedException e) {
             return false;

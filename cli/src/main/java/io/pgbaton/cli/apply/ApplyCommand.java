@@ -6,13 +6,13 @@ import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cli.backup.ArchiveReport;
-import io.pgbaton.cluster.domain.AuditEntry;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.DocumentKind;
 import io.pgbaton.cluster.spec.Documents;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
+import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.adoption.AdoptionPlan;
@@ -22,8 +22,12 @@ import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.Refused;
 import io.pgbaton.operations.apply.ServerReport;
-import io.pgbaton.operations.removal.RemovedCluster;
 import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
+import io.pgbaton.operations.removal.RemovedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -164,7 +168,7 @@ public final class ApplyCommand implements Callable<Integer> {
             }
             return () ->
                     new ReceiverDeclaration(top, dryRun)
-                            .apply(declared, file.toString(), author.name());
+                            .apply(declared, file.toString(), requester());
         }
         ClusterFile declared = ClusterFile.read(yaml, file.toString());
         return () -> apply(declared);
@@ -189,14 +193,47 @@ public final class ApplyCommand implements Callable<Integer> {
         ClusterFile wanted = tool == null ? placed : placed.appliedByTool(tool);
         try (Store store = top.store()) {
             consent = recover == null && wasRemoved(store, declared.spec()) ? cluster : recover;
-            return switch (wanted.check(store, consent)) {
-                case Refused refused -> throw new CommandException(refused.message());
-                case Admitted admitted -> {
-                    ServerReport servers = new ServerChecks(top, admitted).run(override.trust());
-                    yield dryRun ? preview(admitted) : apply(store, admitted, servers);
+            Admitted admitted;
+            ServerReport servers;
+            try {
+                admitted =
+                        switch (wanted.check(store, consent)) {
+                            case Refused refused -> throw new CommandException(refused.message());
+                            case Admitted accepted -> accepted;
+                        };
+                servers = new ServerChecks(top, admitted).run(override.trust());
+            } catch (CommandException e) {
+                if (!dryRun && DeclaredFile.of(store, cluster).current().isPresent()) {
+                    audit(
+                            store,
+                            cluster,
+                            OperationType.APPLY,
+                            OperationResult.REFUSED,
+                            e.getMessage());
                 }
-            };
+                throw e;
+            }
+            return dryRun ? preview(admitted) : apply(store, admitted, servers);
         }
+    }
+
+    private Requester requester() {
+        return author.requester(override.reason());
+    }
+
+    /** Records an outcome that has changed nothing else in etcd. */
+    private void audit(
+            Store store,
+            String cluster,
+            OperationType type,
+            OperationResult result,
+            @Nullable String detail) {
+        Requester by = requester();
+        new AuditLog(store, cluster)
+                .commit(
+                        OperationRecord.of(type, by, now(), "").withResult(result, detail),
+                        by,
+                        List.of());
     }
 
     private boolean wasRemoved(Store store, ClusterSpec spec) {
@@ -221,10 +258,11 @@ public final class ApplyCommand implements Callable<Integer> {
         List<String> changes = admitted.changes();
         if (admitted.stillApplies() && servers.trust().nodes().isEmpty()) {
             admitted.recordToolFile(author.name(), now());
+            audit(store, cluster, OperationType.APPLY, OperationResult.UNCHANGED, null);
             report(cluster, "unchanged", changes, "");
             return 0;
         }
-        OptionalLong revision = admitted.store(author.name(), now(), servers.trust());
+        OptionalLong revision = admitted.store(requester(), now(), servers.trust());
         if (revision.isEmpty()) {
             throw new CommandException(
                     "the cluster file of "
@@ -232,15 +270,6 @@ public final class ApplyCommand implements Callable<Integer> {
                             + " was changed concurrently; review the differences with apply"
                             + " --dry-run, then run the command again");
         }
-        new AuditLog(store, cluster)
-                .record(
-                        AuditEntry.succeeded(
-                                now(),
-                                "apply",
-                                author.name(),
-                                override.reason(),
-                                admitted.summary()),
-                        List.of());
         if (admitted.adopted()) {
             new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
             new ServerChecks(top, admitted).awaitParameters(store, wait);
@@ -258,8 +287,18 @@ public final class ApplyCommand implements Callable<Integer> {
         AdoptionOutput output = new AdoptionOutput(top, admitted.spec());
         output.printWaiting();
         AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, top.external()::sleep);
-        return output.printResult(
-                adoption.await(revision.getAsLong(), consent != null, wait), wait);
+        int exit =
+                output.printResult(
+                        adoption.await(revision.getAsLong(), consent != null, wait), wait);
+        audit(
+                store,
+                cluster,
+                OperationType.ADOPTION,
+                exit == 0 ? OperationResult.SUCCEEDED : OperationResult.FAILED,
+                exit == 0
+                        ? null
+                        : "the cluster was not adopted while the command waited; the coordinators keep trying");
+        return exit;
     }
 
     private Instant now() {

@@ -5,6 +5,7 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.apply.ReceiverFile;
 import io.pgbaton.operations.apply.ReceiverFile.Outcome;
+import io.pgbaton.operations.audit.Requester;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class ReceiverDeclaration {
      * @param source the file name to use in messages
      * @return the exit status
      */
-    int apply(ReceiverFile file, String source, String author) {
+    int apply(ReceiverFile file, String source, Requester by) {
         if (top.namedCluster() != null) {
             throw new CommandException(
                     source
@@ -37,13 +38,13 @@ final class ReceiverDeclaration {
                             + " set spec.clusters in the file instead");
         }
         try (Store store = top.store()) {
-            report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, author));
+            report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, by));
             return 0;
         }
     }
 
-    private Outcome stored(ReceiverFile file, Store store, String author) {
-        Optional<Outcome> outcome = file.store(store, author, top.external().clock().instant());
+    private Outcome stored(ReceiverFile file, Store store, Requester by) {
+        Optional<Outcome> outcome = file.store(store, by, top.external().clock().instant());
         if (outcome.isEmpty()) {
             throw new CommandException(
                     "receiver "

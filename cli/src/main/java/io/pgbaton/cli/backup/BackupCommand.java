@@ -1,13 +1,13 @@
 package io.pgbaton.cli.backup;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OperationCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Progress;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.requests.BackupRuns;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +63,9 @@ public final class BackupCommand implements Runnable {
                 "# Back up only the changes since the previous backup",
                 "pgbaton backup now --incremental"
             })
-    static final class Now extends ClusterCommand {
+    static final class Now extends OperationCommand {
+
+        @Mixin private final OptionalReason reason = new OptionalReason();
 
         @Mixin private final Author author = new Author();
 
@@ -78,12 +80,15 @@ public final class BackupCommand implements Runnable {
         }
 
         @Override
-        protected int run(Store store, String cluster) {
-            BackupRuns runs = new BackupRuns(store, cluster, RunKind.BACKUP, this::now);
-            RunOutput output = new RunOutput(top(), cluster, RunKind.BACKUP);
-            BackupRun asked = runs.submit(author.name(), incremental);
+        protected int run(ClusterOperations operations) {
+            RunOutput output = new RunOutput(top(), operations.cluster(), RunKind.BACKUP);
             return output.printResult(
-                    runs.await(asked, new Progress(top())::printStep, top().external()::sleep));
+                    waiting(operations)
+                            .run(
+                                    new OperationRequest.TakeBackup(reason.text(), incremental),
+                                    author.name(),
+                                    output::printProgress)
+                            .request(BackupRun.class));
         }
     }
 }

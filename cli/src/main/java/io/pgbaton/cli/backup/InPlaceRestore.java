@@ -12,13 +12,14 @@ import io.pgbaton.cli.Progress;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.requests.BackupRuns;
+import io.pgbaton.operations.audit.Requester;
+import io.pgbaton.operations.requests.EtcdOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.requests.RequestFailedException;
 import io.pgbaton.operations.requests.RestoreRequests;
 import java.time.Instant;
@@ -47,16 +48,14 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         confirmation.require(top, cluster);
         archiveNewest(spec, wish);
         Restoration ended =
-                restores.await(
-                        restores.submit(planned),
-                        new Progress(top)::printStep,
-                        top.external()::sleep);
+                restores.run(
+                        planned, wish.by(), new Progress(top)::printStep, top.external()::sleep);
         return end(ended);
     }
 
     /** Cancels the restore in progress. */
-    int cancel(String author) {
-        Restoration taken = restores().cancel(author);
+    int cancel(Requester by) {
+        Restoration taken = restores().cancel(by);
         return changed(
                 taken,
                 "the restore is canceled; the nodes restart with their previous data"
@@ -66,9 +65,10 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
     /**
      * Allows the restore in progress to continue without the given nodes, or to delete old data.
      */
-    int allow(Set<String> gone, boolean discard) {
+    int allow(Requester by, Set<String> gone, boolean discard) {
         confirmation.require(top, cluster);
-        return changed(restores().allow(gone, discard), "the restore continues with these options");
+        return changed(
+                restores().allow(by, gone, discard), "the restore continues with these options");
     }
 
     private RestoreRequests restores() {
@@ -175,7 +175,10 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      */
     private void backup(String author) {
         try {
-            new BackupRuns(store, cluster, RunKind.BACKUP, top.external().clock()).submit(author);
+            new EtcdOperations(store, cluster, top.external().clock())
+                    .submit(
+                            new OperationRequest.TakeBackup("first backup after a restore", false),
+                            author);
         } catch (RequestFailedException e) {
             // A backup is already in progress.
         }

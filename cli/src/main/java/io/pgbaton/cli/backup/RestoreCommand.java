@@ -8,6 +8,7 @@ import io.pgbaton.cli.Author;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.NodeQueries;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.TypedConfirmation;
@@ -118,6 +119,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();
 
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
     @Mixin private final Author author = new Author();
 
     public RestoreCommand(Pgbaton top) {
@@ -130,16 +133,21 @@ public final class RestoreCommand implements Callable<Integer> {
         try (Store store = top.store()) {
             String cluster = file == null ? top.cluster(store) : storeClusterFile(store, file);
             if (cancel) {
-                return inPlace(store, cluster).cancel(author.name());
+                return inPlace(store, cluster).cancel(author.requester(reason.text()));
             }
             if (inPlace) {
                 return inPlace(store, cluster)
                         .run(
                                 new RestoreRequests.RestoreParameters(
-                                        author.name(), time, node, gone, discard));
+                                        author.requester(reason.text()),
+                                        time,
+                                        node,
+                                        gone,
+                                        discard));
             }
             if (discard || !gone.isEmpty()) {
-                return inPlace(store, cluster).allow(gone, discard);
+                return inPlace(store, cluster)
+                        .allow(author.requester(reason.text()), gone, discard);
             }
             return to == null
                     ? new RestoreChoices(top, store, cluster).show(now())
@@ -193,7 +201,8 @@ public final class RestoreCommand implements Callable<Integer> {
         switch (declared.check(store, null)) {
             case Refused refused -> throw new CommandException(refused.message());
             case Admitted admitted -> {
-                if (!admitted.stillApplies() && admitted.store(author.name(), now()).isEmpty()) {
+                if (!admitted.stillApplies()
+                        && admitted.store(author.requester(reason.text()), now()).isEmpty()) {
                     throw new CommandException(
                             "the cluster file was changed concurrently; run the command again");
                 }

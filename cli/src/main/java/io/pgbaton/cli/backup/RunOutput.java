@@ -1,10 +1,13 @@
 package io.pgbaton.cli.backup;
 
 import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cli.Progress;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.operations.audit.OperationRecord;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Prints the result of a backup or a drill, as text or as JSON. */
 final class RunOutput {
@@ -12,11 +15,18 @@ final class RunOutput {
     private final Pgbaton top;
     private final String cluster;
     private final RunKind kind;
+    private final Progress progress;
 
     RunOutput(Pgbaton top, String cluster, RunKind kind) {
         this.top = top;
         this.cluster = cluster;
         this.kind = kind;
+        this.progress = new Progress(top);
+    }
+
+    /** Prints the current step of a run that has started, once. */
+    void printProgress(OperationRecord running) {
+        Optional.ofNullable(running.detail()).ifPresent(progress::printStep);
     }
 
     /** Prints the result and returns the exit status. */

@@ -2,6 +2,7 @@ package io.pgbaton.cli.events;
 
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.SinceOption;
+import io.pgbaton.cli.gateway.GatewayClient;
 import io.pgbaton.events.Topic;
 import io.pgbaton.operations.eventtext.CloudEventLine;
 import io.pgbaton.operations.eventtext.EventLine;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,8 @@ import picocli.CommandLine.Option;
         header = "Print recent events, one per line; with --follow, also new ones as they occur.",
         description = {
             "",
-            "The events are read from Kafka: topology changes, verdicts on the primary's health, the phases of failovers and"
-                    + " switchovers, pool changes, alerts and backups. With --json, each line is a CloudEvent (structured JSON).",
+            "The events are read from Kafka, or from --gateway: topology changes, verdicts on the primary's health, the phases of failovers and"
+                    + " switchovers, pool changes, alerts, backups and audit entries. With --json, each line is a CloudEvent (structured JSON).",
             "",
             "The results of individual health probes are very numerous, so they are printed only with --topic observations."
         },
@@ -64,28 +66,41 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Optional<GatewayClient> selected = top.gateway();
+        if (selected.isEmpty()) {
+            return print(top.external().events(top.brokers()));
+        }
+        try (GatewayClient gateway = selected.get()) {
+            return print(
+                    new GatewayFeed(
+                            gateway,
+                            top.namedCluster(),
+                            top.err()::println,
+                            top.external()::sleep));
+        }
+    }
+
+    private int print(EventFeed feed) {
         Set<Topic> wanted =
                 topics.isEmpty()
                         ? EnumSet.complementOf(EnumSet.of(Topic.OBSERVATIONS))
                         : EnumSet.copyOf(topics);
         Instant from = from();
         @Nullable String cluster = top.namedCluster();
-        top.external()
-                .events(top.brokers())
-                .read(
-                        wanted,
-                        from,
-                        follow,
-                        envelope -> {
-                            if (cluster == null || cluster.equals(envelope.data().cluster())) {
-                                top.out()
-                                        .println(
-                                                top.json()
-                                                        ? CloudEventLine.of(envelope)
-                                                        : EventLine.of(envelope));
-                                top.out().flush();
-                            }
-                        });
+        feed.read(
+                wanted,
+                from,
+                follow,
+                envelope -> {
+                    if (cluster == null || cluster.equals(envelope.data().cluster())) {
+                        top.out()
+                                .println(
+                                        top.json()
+                                                ? CloudEventLine.of(envelope)
+                                                : EventLine.of(envelope));
+                        top.out().flush();
+                    }
+                });
         return 0;
     }
 

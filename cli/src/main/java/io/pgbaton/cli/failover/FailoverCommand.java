@@ -1,15 +1,17 @@
 package io.pgbaton.cli.failover;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.NewPrimary;
+import io.pgbaton.cli.OperationCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.requests.FailoverRequests;
+import io.pgbaton.operations.audit.OperationProgress;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +37,7 @@ import picocli.CommandLine.Option;
             "# Fail over after you have powered off the old primary",
             "pgbaton failover --force --reason \"pg1 and pg2 are lost\" --fenced"
         })
-public final class FailoverCommand extends ClusterCommand {
+public final class FailoverCommand extends OperationCommand {
 
     @Option(
             names = "--force",
@@ -77,22 +79,39 @@ public final class FailoverCommand extends ClusterCommand {
     }
 
     @Override
-    protected int run(Store store, String cluster) {
-        FailoverRequests failovers = new FailoverRequests(store, cluster, this::now);
-        FailoverOutput output = new FailoverOutput(top(), cluster);
-        ForcedFailoverRequest asked =
-                failovers.requestReport(author.name(), reason.text(), target.node(), fenced);
-        ForcedFailoverRequest looked = answered(failovers, output, asked);
-        output.printReport(looked);
-        if (dryRun || !output.isFeasible(looked)) {
-            return output.printResult(looked);
+    protected int run(ClusterOperations operations) {
+        FailoverOutput output = new FailoverOutput(top(), operations.cluster());
+        ForcedFailoverRequest checked =
+                execute(
+                        operations,
+                        output,
+                        new OperationRequest.Failover(
+                                reason.text(), true, target.node(), fenced, null));
+        output.printReport(checked);
+        if (dryRun || !output.isFeasible(checked)) {
+            return output.printResult(checked);
         }
-        confirmation.require(top(), cluster);
-        return output.printResult(answered(failovers, output, failovers.requestFailover(looked)));
+        confirmation.require(top(), operations.cluster());
+        return output.printResult(
+                execute(
+                        operations,
+                        output,
+                        new OperationRequest.Failover(
+                                reason.text(), false, null, false, checked.id())));
     }
 
-    private ForcedFailoverRequest answered(
-            FailoverRequests failovers, FailoverOutput output, ForcedFailoverRequest asked) {
-        return failovers.await(asked, output::printProgress, top().external()::sleep);
+    private ForcedFailoverRequest execute(
+            ClusterOperations operations, FailoverOutput output, OperationRequest request) {
+        return waiting(operations)
+                .run(
+                        request,
+                        author.name(),
+                        running ->
+                                output.printProgress(
+                                        running.request(ForcedFailoverRequest.class),
+                                        running.journal(),
+                                        Optional.ofNullable(running.progress())
+                                                .map(OperationProgress::refusal)))
+                .request(ForcedFailoverRequest.class);
     }
 }

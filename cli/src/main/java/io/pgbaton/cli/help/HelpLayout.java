@@ -75,7 +75,7 @@ public final class HelpLayout implements IHelpFactory {
             page.examples().forEach(line -> text.append(line.isEmpty() ? "\n" : line.indent(2)));
             if (!page.listsConnectionOptions()) {
                 text.append(
-                        "\nRun \"pgbaton options\" for the options to connect to etcd, Kafka and the health-monitors.\n");
+                        "\nRun \"pgbaton options\" for the options to connect to etcd, Kafka and the services.\n");
             }
             return text.toString();
         }

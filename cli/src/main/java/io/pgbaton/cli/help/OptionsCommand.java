@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** {@code pgbaton options}. Prints its own help, the only one with the connection options. */
 @Command(
         name = "options",
-        header = "List the options to connect to etcd, Kafka and the health-monitors.",
+        header = "List the options to connect to etcd, Kafka and the services.",
         description = {
             "",
             "Every command accepts these options, before or after its name. An option overrides its environment variable. The packaged command also reads these variables from /etc/pgbaton/pgbaton.env."

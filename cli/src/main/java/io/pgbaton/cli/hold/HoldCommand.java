@@ -1,17 +1,19 @@
 package io.pgbaton.cli.hold;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OperationCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.spec.Quantity;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.requests.HoldRequests;
+import io.pgbaton.operations.audit.OperationDetails;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,13 +33,13 @@ import picocli.CommandLine.Option;
             "# Prevent failovers and switchovers for 30 minutes",
             "pgbaton hold --reason \"storage maintenance\" --for 30m"
         })
-public final class HoldCommand extends ClusterCommand {
+public final class HoldCommand extends OperationCommand {
 
     /**
      * The maximum of {@code --for}. For a longer hold, the user omits the option and releases the
      * hold manually.
      */
-    private static final Duration LONGEST = Duration.ofDays(365);
+    private static final Duration LONGEST = OperationRequest.PlaceHold.LONGEST;
 
     @Option(
             names = "--for",
@@ -65,11 +67,21 @@ public final class HoldCommand extends ClusterCommand {
     }
 
     @Override
-    protected int run(Store store, String cluster) {
-        Instant now = now();
-        Instant until = length == null ? null : now.plus(length);
-        Hold hold = new Hold(Hold.Kind.OPERATOR, author.name(), reason.text(), now, until);
-        Optional<Hold> before = new HoldRequests(store, cluster).hold(hold);
+    protected int run(ClusterOperations operations) {
+        String cluster = operations.cluster();
+        OperationDetails details =
+                Objects.requireNonNull(
+                        operations
+                                .submit(
+                                        new OperationRequest.PlaceHold(
+                                                reason.text(),
+                                                length == null ? null : Quantity.format(length)),
+                                        author.name())
+                                .details());
+        Hold hold = Objects.requireNonNull(details.hold());
+        Optional<Hold> before = Optional.ofNullable(details.previousHold());
+        Instant now = hold.since();
+        Instant until = hold.until();
         if (top().json()) {
             top().printJson(hold);
             return 0;

@@ -1,12 +1,13 @@
 package io.pgbaton.cli.hold;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OperationCommand;
 import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.requests.HoldRequests;
+import io.pgbaton.operations.audit.OperationDetails;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
             "# Acknowledge an automatic failover, but keep an operator's hold",
             "pgbaton release --ack"
         })
-public final class ReleaseCommand extends ClusterCommand {
+public final class ReleaseCommand extends OperationCommand {
 
     @Option(
             names = "--ack",
@@ -44,9 +45,16 @@ public final class ReleaseCommand extends ClusterCommand {
     }
 
     @Override
-    protected int run(Store store, String cluster) {
+    protected int run(ClusterOperations operations) {
+        String cluster = operations.cluster();
         Optional<Hold> held =
-                new HoldRequests(store, cluster).release(ack, author.name(), reason.text(), now());
+                Optional.ofNullable(
+                                operations
+                                        .submit(
+                                                new OperationRequest.Release(reason.text(), ack),
+                                                author.name())
+                                        .details())
+                        .map(OperationDetails::previousHold);
         if (top().json()) {
             top().printJson(Map.of("cluster", cluster, "released", held.isPresent()));
             return 0;

@@ -3,12 +3,17 @@ package io.pgbaton.cli.keys;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.CommandException;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.RestoredKeysFlag;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,6 +59,8 @@ final class KeysRestoreCommand implements Callable<Integer> {
                     "Replace keys that already exist in etcd, even newer ones. Without this option, nothing is restored if any exist.")
     private boolean overwrite;
 
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
     @Mixin private final Author author = new Author();
 
     KeysRestoreCommand(Pgbaton top) {
@@ -71,6 +78,7 @@ final class KeysRestoreCommand implements Callable<Integer> {
                     .forEach(entry -> there.put(entry.path(), entry.modRevision()));
             refuseToOverwrite(keys, there);
             write(store, changes(keys, clusters, there));
+            write(store, auditChanges(store, keys));
         }
         if (top.json()) {
             top.printJson(Map.of("keys", keys.values().size(), "clusters", clusters));
@@ -140,6 +148,28 @@ final class KeysRestoreCommand implements Callable<Integer> {
                 .forEach(
                         (path, value) ->
                                 changes.add(change(new Key<>(path, JsonNode.class), value, there)));
+        return changes;
+    }
+
+    /**
+     * Returns the changes that record this restore, and add the saved audit entries that etcd
+     * lacks.
+     */
+    private List<Change<?>> auditChanges(Store store, SavedKeys keys) {
+        Requester by = author.requester(reason.text());
+        OperationRecord restore =
+                OperationRecord.of(
+                        OperationType.KEYS_RESTORE,
+                        by,
+                        top.external().clock().instant(),
+                        "saved=" + keys.saved());
+        List<Change<?>> changes =
+                new ArrayList<>(new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, by));
+        Map<String, JsonNode> missing = new TreeMap<>(keys.audit());
+        SavedKeys.auditKeys(store).forEach(entry -> missing.remove(entry.path()));
+        missing.forEach(
+                (path, value) ->
+                        changes.add(Change.create(new Key<>(path, JsonNode.class), value)));
         return changes;
     }
 

@@ -14,7 +14,6 @@ final class KeysToSave {
                     Pattern.quote(Key.ROOT)
                             + "(clusters/[^/]+/(spec|file|members|hold|topology|epochs/[^/]+"
                             + "|(rejoins|overrides)/[^/]+/[^/]+)"
-                            + "|audit/[^/]+/[^/]+"
                             + "|pools/[^/]+/[^/]+"
                             + "|receivers/declared/[^/]+"
                             + "|backups/[^/]+/(backup|drill)(-served)?)");

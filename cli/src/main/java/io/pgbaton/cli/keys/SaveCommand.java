@@ -1,7 +1,6 @@
 package io.pgbaton.cli.keys;
 
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "",
             "The file is readable only by the current user. It contains no passwords, only the names of"
-                    + " password files."
+                    + " password files. It includes the audit log, but not the gateway's tokens."
         },
         footer = {"# Save the keys of all clusters", "pgbaton keys save pgbaton-keys.json"})
 final class SaveCommand implements Callable<Integer> {
@@ -34,7 +33,7 @@ final class SaveCommand implements Callable<Integer> {
     public Integer call() {
         SavedKeys keys;
         try (Store store = top.store()) {
-            keys = SavedKeys.of(store.list(Key.ROOT).entries(), top.external().clock().instant());
+            keys = SavedKeys.of(store, top.external().clock().instant());
         }
         keys.write(file);
         if (top.json()) {

@@ -1,17 +1,24 @@
 package io.pgbaton.cli.receivers;
 
+import io.pgbaton.cli.Author;
 import io.pgbaton.cli.CommandException;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.store.Change;
-import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import io.pgbaton.operations.receivers.ReceiverKeys;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code pgbaton receivers remove}. */
@@ -31,6 +38,10 @@ final class RemoveCommand implements Callable<Integer> {
             description = "The receiver's name, as listed by pgbaton receivers.")
     private String name = "";
 
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
+    @Mixin private final Author author = new Author();
+
     RemoveCommand(Pgbaton top) {
         this.top = top;
     }
@@ -42,7 +53,15 @@ final class RemoveCommand implements Callable<Integer> {
             Versioned<StoredSpec> declared =
                     store.get(key)
                             .orElseThrow(() -> ReceiversCommand.unknownReceiverError(store, name));
-            if (ConfirmedWrite.commit(store, Change.delete(key, declared)).isEmpty()) {
+            Requester by = author.requester(reason.text());
+            OperationRecord removal =
+                    OperationRecord.of(
+                            OperationType.RECEIVER_REMOVE,
+                            by,
+                            top.external().clock().instant(),
+                            "receiver=" + name);
+            if (!new AuditLog(store, AuditLog.GLOBAL)
+                    .commit(removal, by, List.of(Change.delete(key, declared)))) {
                 throw new CommandException(
                         "receiver "
                                 + name

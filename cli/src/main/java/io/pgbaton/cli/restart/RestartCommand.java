@@ -1,13 +1,16 @@
 package io.pgbaton.cli.restart;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OperationCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.requests.RestartRequests;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Option;
             "# Restart these nodes, one at a time",
             "pgbaton restart"
         })
-public final class RestartCommand extends ClusterCommand {
+public final class RestartCommand extends OperationCommand {
 
     private final Map<String, RestartRequest.Step> told = new HashMap<>();
 
@@ -60,6 +63,8 @@ public final class RestartCommand extends ClusterCommand {
                     "Cancel the rolling restart in progress. The current node finishes its restart, and no other node is restarted.")
     private boolean cancel;
 
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
     @Mixin private final Author author = new Author();
 
     public RestartCommand(Pgbaton top) {
@@ -74,16 +79,20 @@ public final class RestartCommand extends ClusterCommand {
     }
 
     @Override
-    protected int run(Store store, String cluster) {
-        RestartRequests restarts = new RestartRequests(store, cluster, this::now);
-        return end(cluster, cancel ? restarts.cancel(author.name()) : done(restarts));
-    }
-
-    private RestartRequest done(RestartRequests restarts) {
-        return restarts.await(
-                restarts.submit(author.name(), node, dryRun),
-                this::progress,
-                top().external()::sleep);
+    protected int run(ClusterOperations operations) {
+        OperationRecord ended =
+                cancel
+                        ? operations.submit(
+                                new OperationRequest.Cancel(
+                                        reason.text(), OperationType.RESTART.label(), false),
+                                author.name())
+                        : waiting(operations)
+                                .run(
+                                        new OperationRequest.Restart(
+                                                reason.text(), dryRun, node, null),
+                                        author.name(),
+                                        running -> progress(running.request(RestartRequest.class)));
+        return end(operations.cluster(), ended.request(RestartRequest.class));
     }
 
     private void progress(RestartRequest request) {

@@ -1,6 +1,8 @@
 package io.pgbaton.cli.site;
 
+import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.spec.Sites;
@@ -8,6 +10,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.requests.SiteRequests;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code pgbaton site ack}. */
 @Command(
@@ -16,6 +19,11 @@ import picocli.CommandLine.Command;
         description = {"", "The saved data directories are not deleted."},
         footer = {"# Clear the alert after you have reviewed the lost commits", "pgbaton site ack"})
 final class AckCommand extends ClusterCommand {
+
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
+    @Mixin private final Author author = new Author();
+
     AckCommand(Pgbaton top) {
         super(top);
     }
@@ -24,7 +32,7 @@ final class AckCommand extends ClusterCommand {
     protected int run(Store store, String cluster) {
         SiteRequests orders = new SiteRequests(store, cluster, this::now);
         Sites sites = orders.sites();
-        List<Rejoin> seen = orders.acknowledge();
+        List<Rejoin> seen = orders.acknowledge(author.requester(reason.text()));
         if (top().json()) {
             top().printJson(seen);
         } else if (seen.isEmpty()) {

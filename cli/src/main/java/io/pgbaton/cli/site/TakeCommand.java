@@ -54,7 +54,7 @@ final class TakeCommand extends ClusterCommand {
             names = "--reason",
             paramLabel = "TEXT",
             converter = OneLine.class,
-            description = "With --force: state the reason, which is recorded with the author.")
+            description = "Record this reason in the audit log. Required with --force.")
     private @Nullable String reason;
 
     @Option(
@@ -85,8 +85,8 @@ final class TakeCommand extends ClusterCommand {
         if (force && reason == null) {
             throw new UsageException("--force needs --reason TEXT");
         }
-        if (!force && (reason != null || fenced || confirm != null)) {
-            throw new UsageException("--reason, --fenced and --confirm require --force");
+        if (!force && (fenced || confirm != null)) {
+            throw new UsageException("--fenced and --confirm require --force");
         }
     }
 
@@ -95,7 +95,7 @@ final class TakeCommand extends ClusterCommand {
         SiteRequests orders = new SiteRequests(store, cluster, this::now);
         String here = orders.sites().here();
         SiteActivationRequest.Force forced =
-                reason == null ? null : new SiteActivationRequest.Force(reason, fenced);
+                !force || reason == null ? null : new SiteActivationRequest.Force(reason, fenced);
         SiteActivationRequest first = take(orders, dryRun || force, forced);
         if (!force || dryRun || !could(first)) {
             return end(first, here);
@@ -108,7 +108,7 @@ final class TakeCommand extends ClusterCommand {
             SiteRequests orders, boolean onlyLook, SiteActivationRequest.@Nullable Force forced) {
         SiteActivationRequest ended =
                 orders.requestActivation(
-                        author.name(),
+                        author.requester(reason),
                         onlyLook,
                         forced,
                         (order, journal) -> {

@@ -1,16 +1,20 @@
 package io.pgbaton.cli.status;
 
 import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cli.gateway.GatewayClient;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.operations.requests.RequestFailedException;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.HealthProblems;
 import io.pgbaton.operations.status.StatusReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,38 +59,53 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Store store = top.store()) {
-            ClusterStatus status = wait == null ? look(store) : awaitHealthy(store, wait);
-            if (top.json()) {
-                top.printJson(status);
-            } else {
-                top.out().println(StatusText.of(status));
+        Optional<GatewayClient> selected = top.gateway();
+        if (selected.isPresent()) {
+            try (GatewayClient gateway = selected.get()) {
+                return show(() -> gateway.status(gateway.cluster(top.namedCluster())));
             }
-            return wait == null ? 0 : judged(status);
+        }
+        try (Store store = top.store()) {
+            return show(() -> reader().read(store, top.cluster(store)));
         } catch (StoreUnavailable e) {
             return withoutStore(e);
         }
     }
 
-    private ClusterStatus look(Store store) {
-        return reader().read(store, top.cluster(store));
+    private int show(Supplier<ClusterStatus> source) {
+        ClusterStatus status = wait == null ? source.get() : awaitHealthy(source, wait);
+        if (top.json()) {
+            top.printJson(status);
+        } else {
+            top.out().println(StatusText.of(status));
+        }
+        if (!status.quorum()) {
+            top.out().flush();
+            top.err().println("pgbaton: " + StatusText.NO_QUORUM);
+            return 1;
+        }
+        return wait == null ? 0 : judged(status);
     }
 
     /**
      * Polls until the cluster is healthy or the time is up, and returns the last status. Tolerates
-     * an etcd outage before the last poll.
+     * an outage of etcd or the gateway before the last poll.
      */
-    private ClusterStatus awaitHealthy(Store store, Duration patience) {
+    private ClusterStatus awaitHealthy(Supplier<ClusterStatus> source, Duration patience) {
         Instant end = top.external().clock().instant().plus(patience);
         while (true) {
             boolean last = !top.external().clock().instant().isBefore(end);
             try {
-                ClusterStatus status = look(store);
-                if (last || HealthProblems.of(status).isEmpty()) {
+                ClusterStatus status = source.get();
+                if (last || (status.quorum() && HealthProblems.of(status).isEmpty())) {
                     return status;
                 }
             } catch (StoreUnavailable e) {
                 if (last || e instanceof StoreAccessDenied) {
+                    throw e;
+                }
+            } catch (RequestFailedException e) {
+                if (last || e.kind() != RequestFailedException.Kind.UNAVAILABLE) {
                     throw e;
                 }
             }

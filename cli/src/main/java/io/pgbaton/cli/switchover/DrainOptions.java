@@ -3,6 +3,7 @@ package io.pgbaton.cli.switchover;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.spec.Quantity;
+import io.pgbaton.operations.requests.OperationRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -10,8 +11,8 @@ import picocli.CommandLine.Option;
 /** The options for transactions that run during a switchover; a mixin. */
 final class DrainOptions {
 
-    private static final Duration DEFAULT = Duration.ofSeconds(2);
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration DEFAULT = OperationRequest.Switchover.SHORTEST_DRAIN;
+    private static final Duration LONGEST = OperationRequest.Switchover.LONGEST_DRAIN;
 
     @Option(
             names = "--drain-timeout",

@@ -1,19 +1,22 @@
 package io.pgbaton.cli.switchover;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.NewPrimary;
+import io.pgbaton.cli.OperationCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.operations.audit.OperationType;
 import io.pgbaton.operations.measure.ClientEndpoint;
 import io.pgbaton.operations.measure.Limits;
 import io.pgbaton.operations.measure.MeasuredSwitchover;
 import io.pgbaton.operations.measure.Measurement;
-import io.pgbaton.operations.requests.SwitchoverRequests;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.OperationRequest;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,7 @@ import picocli.CommandLine.Option;
             "# Make pg2 the primary",
             "pgbaton switchover --to pg2"
         })
-public final class SwitchoverCommand extends ClusterCommand {
+public final class SwitchoverCommand extends OperationCommand {
 
     @Mixin private final NewPrimary target = new NewPrimary();
 
@@ -62,6 +65,8 @@ public final class SwitchoverCommand extends ClusterCommand {
     @Mixin private final DrainOptions draining = new DrainOptions();
 
     @Mixin private final MeasureOptions measure = new MeasureOptions();
+
+    @Mixin private final OptionalReason reason = new OptionalReason();
 
     @Mixin private final Author author = new Author();
 
@@ -103,21 +108,29 @@ public final class SwitchoverCommand extends ClusterCommand {
         if (measure.isEnabled()) {
             return top().external().withDialer(dialer -> measure(store, cluster, dialer));
         }
-        SwitchoverRequests switchovers = new SwitchoverRequests(store, cluster, this::now);
-        if (cancel) {
-            return cancel(switchovers, cluster);
+        return super.run(store, cluster);
+    }
+
+    @Override
+    protected int run(ClusterOperations operations) {
+        if (measure.isEnabled()) {
+            throw new UsageException(
+                    "--measure needs direct access to etcd; specify --etcd instead of a gateway");
         }
-        SwitchoverOutput output = new SwitchoverOutput(top(), cluster);
+        if (cancel) {
+            return cancel(operations);
+        }
+        SwitchoverOutput output = new SwitchoverOutput(top(), operations.cluster());
         if (dryRun || at != null) {
-            SwitchoverRequest checked = run(switchovers, output, true);
+            SwitchoverRequest checked = switchOver(operations, output, true);
             boolean could = output.isFeasible(checked);
             if (dryRun || !could) {
                 return output.printResult(checked);
             }
             output.printReport(checked);
-            return schedule(switchovers, cluster);
+            return schedule(operations);
         }
-        return output.printResult(run(switchovers, output, false));
+        return output.printResult(switchOver(operations, output, false));
     }
 
     private int measure(Store store, String cluster, NodeDialer dialer) {
@@ -131,21 +144,35 @@ public final class SwitchoverCommand extends ClusterCommand {
         return GracefulShutdown.runWithCleanup(
                 () -> {
                     MeasuredSwitchover measured =
-                            measurement.run(author.name(), target.node(), draining.drain(), output);
+                            measurement.run(
+                                    author.name(),
+                                    reason.text(),
+                                    target.node(),
+                                    draining.drain(),
+                                    output);
                     warnIfOptionsWereIgnored(measured.switchover());
                     return output.printResult(measured);
                 },
                 measurement::interrupt);
     }
 
-    private SwitchoverRequest run(
-            SwitchoverRequests switchovers, SwitchoverOutput output, boolean only) {
+    private SwitchoverRequest switchOver(
+            ClusterOperations operations, SwitchoverOutput output, boolean checkOnly) {
         SwitchoverRequest ended =
-                switchovers.await(
-                        switchovers.submit(
-                                author.name(), target.node(), null, only, draining.drain()),
-                        output::printProgress,
-                        top().external()::sleep);
+                waiting(operations)
+                        .run(
+                                OperationRequest.Switchover.of(
+                                        reason.text(),
+                                        checkOnly,
+                                        target.node(),
+                                        null,
+                                        draining.drain()),
+                                author.name(),
+                                running ->
+                                        output.printProgress(
+                                                running.request(SwitchoverRequest.class),
+                                                running.journal()))
+                        .request(SwitchoverRequest.class);
         warnIfOptionsWereIgnored(ended);
         return ended;
     }
@@ -163,9 +190,15 @@ public final class SwitchoverCommand extends ClusterCommand {
         }
     }
 
-    private int schedule(SwitchoverRequests switchovers, String cluster) {
+    private int schedule(ClusterOperations operations) {
+        String cluster = operations.cluster();
         SwitchoverRequest asked =
-                switchovers.submit(author.name(), target.node(), at, false, draining.drain());
+                operations
+                        .submit(
+                                OperationRequest.Switchover.of(
+                                        reason.text(), false, target.node(), at, draining.drain()),
+                                author.name())
+                        .request(SwitchoverRequest.class);
         if (top().json()) {
             top().printJson(asked);
         } else {
@@ -179,8 +212,15 @@ public final class SwitchoverCommand extends ClusterCommand {
         return 0;
     }
 
-    private int cancel(SwitchoverRequests switchovers, String cluster) {
-        SwitchoverRequest cancelled = switchovers.cancel(author.name());
+    private int cancel(ClusterOperations operations) {
+        String cluster = operations.cluster();
+        SwitchoverRequest cancelled =
+                operations
+                        .submit(
+                                new OperationRequest.Cancel(
+                                        reason.text(), OperationType.SWITCHOVER.label(), false),
+                                author.name())
+                        .request(SwitchoverRequest.class);
         if (top().json()) {
             top().printJson(cancelled);
         } else {

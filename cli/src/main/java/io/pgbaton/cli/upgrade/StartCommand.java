@@ -3,6 +3,7 @@ package io.pgbaton.cli.upgrade;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.FileText;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cluster.domain.MajorUpgrade;
@@ -66,6 +67,8 @@ final class StartCommand extends ClusterCommand {
                             + " major-upgrade file --to, which places them on the same hosts).")
     private @Nullable Path file;
 
+    @Mixin private final OptionalReason reason = new OptionalReason();
+
     @Mixin private final Author author = new Author();
 
     StartCommand(Pgbaton top) {
@@ -97,7 +100,7 @@ final class StartCommand extends ClusterCommand {
         UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         MajorUpgrade order =
                 upgrades.start(
-                        author.name(),
+                        author.requester(reason.text()),
                         serving.spec(),
                         serving.primary(),
                         next,

@@ -2,6 +2,7 @@ package io.pgbaton.cli.upgrade;
 
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
+import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cluster.domain.MajorUpgrade;
@@ -9,6 +10,7 @@ import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.operations.audit.Requester;
 import io.pgbaton.operations.requests.UpgradeRequests;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Option;
  * A command that requests a step of a major upgrade in progress, and waits for that step to end.
  */
 abstract class StepCommand extends ClusterCommand {
+
+    @Mixin private final OptionalReason reason = new OptionalReason();
 
     @Mixin private final Author author = new Author();
 
@@ -50,7 +54,7 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        final MajorUpgrade ask(UpgradeRequests upgrades, String by) {
+        final MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
             return upgrades.switchSides(by, back, agreed);
         }
 
@@ -108,8 +112,8 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, String by) {
-            return upgrades.removeInactiveSide(false);
+        MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
+            return upgrades.removeInactiveSide(by, false);
         }
 
         @Override
@@ -166,8 +170,8 @@ abstract class StepCommand extends ClusterCommand {
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, String by) {
-            return upgrades.removeInactiveSide(true);
+        MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
+            return upgrades.removeInactiveSide(by, true);
         }
 
         @Override
@@ -179,7 +183,7 @@ abstract class StepCommand extends ClusterCommand {
     /** Asks the user to confirm a step that deletes data. By default, does nothing. */
     void confirm(UpgradeRequests upgrades, String cluster) {}
 
-    abstract MajorUpgrade ask(UpgradeRequests upgrades, String by);
+    abstract MajorUpgrade ask(UpgradeRequests upgrades, Requester by);
 
     abstract boolean good(MajorUpgrade ended);
 
@@ -187,7 +191,7 @@ abstract class StepCommand extends ClusterCommand {
     protected final int run(Store store, String cluster) {
         UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
         confirm(upgrades, cluster);
-        MajorUpgrade asked = ask(upgrades, author.name());
+        MajorUpgrade asked = ask(upgrades, author.requester(reason.text()));
         Set<State> ends =
                 asked.state() == State.REMOVING
                         ? EnumSet.of(State.OVER)

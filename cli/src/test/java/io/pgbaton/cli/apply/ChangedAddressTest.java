@@ -12,6 +12,9 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,9 +112,22 @@ class ChangedAddressTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.out())
-                .containsPattern("apply +bob +succeeded +new rack +~ nodes.pg2.host")
-                .containsPattern("hold +ann +succeeded +disk swap")
-                .containsPattern("release +eve +succeeded +disk replaced");
+                .containsPattern("apply +bob +self-declared +succeeded +new rack +~ nodes.pg2.host")
+                .containsPattern("hold +ann +self-declared +succeeded +disk swap")
+                .containsPattern("release +eve +self-declared +succeeded +disk replaced");
+    }
+
+    @Test
+    void shouldListARefusedAndAnUnchangedApplyButNoDryRun() throws IOException {
+        // When
+        apply(TYPO, "--dry-run");
+        apply(TYPO);
+        apply(Samples.YAML);
+
+        // Then
+        assertThat(new AuditLog(console.store, "orders").list(CommandConsole.NOW, 10))
+                .extracting(OperationRecord::result)
+                .containsExactly(OperationResult.REFUSED, OperationResult.UNCHANGED);
     }
 
     @Test

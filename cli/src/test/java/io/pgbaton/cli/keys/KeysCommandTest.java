@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.RestoredKeysFlag;
 import io.pgbaton.cluster.store.StoredSpec;
+import io.pgbaton.operations.access.ApiTokens;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,23 @@ class KeysCommandTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(Files.readString(file)).doesNotContain("decider");
+    }
+
+    @Test
+    void shouldRestoreTheAuditLogButNoToken() throws IOException {
+        // Given
+        before.run("tokens", "add", "ci", "--role", "admin", "--all-clusters");
+        String file = saved();
+
+        // When
+        after.run("keys", "restore", file, "--reason", "etcd was lost");
+
+        // Then
+        assertThat(new ApiTokens(after.store).list()).isEmpty();
+        assertThat(after.run("audit", "--global")).isZero();
+        assertThat(after.out())
+                .contains("token-add")
+                .containsPattern("keys-restore .* etcd was lost");
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.TopologyChanged;
+import io.pgbaton.operations.audit.Requester;
 import io.pgbaton.operations.requests.RestoreRequests;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,7 +121,8 @@ class TermTest {
         return new RestoreRequests(store, "orders", Clock.systemUTC())
                 .plan(
                         SPEC,
-                        new RestoreRequests.RestoreParameters("ann", null, null, Set.of(), false));
+                        new RestoreRequests.RestoreParameters(
+                                Requester.selfDeclared("ann", null), null, null, Set.of(), false));
     }
 
     private DeciderContext context() {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Browsers prompt for it and send it as the password of basic authentication.
  */
 @ApplicationScoped
-class TokenCheck {
+public class TokenCheck {
 
     /** The health check paths that need no token, because Kubernetes probes do not send one. */
-    private static final Set<String> OPEN =
+    public static final Set<String> OPEN =
             Set.of("/q/health/live", "/q/health/ready", "/q/health/started");
 
     /** The filter's priority, which makes it run before any handler. */
@@ -54,7 +54,7 @@ class TokenCheck {
      * Returns whether an Authorization header carries the token. The comparison takes constant
      * time.
      */
-    static boolean carriesToken(@Nullable String header, String token) {
+    public static boolean carriesToken(@Nullable String header, String token) {
         String shown = shown(header);
         return shown != null
                 && MessageDigest.isEqual(
@@ -62,7 +62,8 @@ class TokenCheck {
                         token.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static @Nullable String shown(@Nullable String header) {
+    /** Returns the bearer token or the password in an Authorization header; null if it has none. */
+    public static @Nullable String shown(@Nullable String header) {
         if (header == null) {
             return null;
         }

@@ -13,7 +13,9 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.events.EventType;
+import io.pgbaton.operations.eventtext.EventPage;
 import io.pgbaton.operations.measure.MeasuredSwitchover;
+import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
 import java.io.IOException;
@@ -56,6 +58,9 @@ class NativeReflectionTest {
         add(MeasuredSwitchover.class, written);
         add(ManagedParameters.class, written);
         add(TakenBackup.class, written);
+        add(EventPage.class, written);
+        Arrays.stream(OperationRequest.class.getPermittedSubclasses())
+                .forEach(request -> add(request, written));
         Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
         // Two cluster specs are compared by their JSON when a cluster file is applied.
         add(ClusterSpec.class, written);

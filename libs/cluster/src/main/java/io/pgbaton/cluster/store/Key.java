@@ -1,6 +1,5 @@
 package io.pgbaton.cluster.store;
 
-import io.pgbaton.cluster.domain.AuditEntry;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.FailureForecast;
@@ -71,15 +70,6 @@ public record Key<T>(String path, Class<T> type) {
      */
     public static String pausesPrefix(String cluster) {
         return ROOT + "pauses/" + cluster + "/";
-    }
-
-    /** Returns the prefix of a cluster's audit log, which no service watches. */
-    public static String auditPrefix(String cluster) {
-        return ROOT + "audit/" + cluster + "/";
-    }
-
-    public static Key<AuditEntry> audit(String cluster, String id) {
-        return new Key<>(auditPrefix(cluster) + id, AuditEntry.class);
     }
 
     /** Returns the prefix of the firing alerts of all clusters. */

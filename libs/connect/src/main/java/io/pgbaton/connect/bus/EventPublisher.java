@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -53,6 +54,7 @@ public final class EventPublisher implements AutoCloseable {
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
     private final Thread thread;
     private volatile boolean closed;
+    private volatile Consumer<Envelope> delivered = _ -> {};
     private final LongAdder published = new LongAdder();
     private final Set<Topic> unauthorized = ConcurrentHashMap.newKeySet();
     private volatile long failingSince;
@@ -86,6 +88,16 @@ public final class EventPublisher implements AutoCloseable {
     /** Queues an event to be sent as soon as possible, with the current time as its timestamp. */
     public void publish(Event event) {
         outbox.add(Envelope.of(source, Instant.now(), event));
+    }
+
+    /** Queues an event whose ID and source the caller has chosen. */
+    public void publish(Envelope envelope) {
+        outbox.add(envelope);
+    }
+
+    /** Sets the action to run for each event that Kafka acknowledges. The action must not block. */
+    public void onDelivery(Consumer<Envelope> action) {
+        delivered = action;
     }
 
     /**
@@ -223,6 +235,7 @@ public final class EventPublisher implements AutoCloseable {
         inFlight.release();
         if (e == null) {
             published.increment();
+            delivered.accept(entry.envelope());
             unauthorized.remove(entry.topic());
             if (failing) {
                 failing = false;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -63,13 +64,24 @@ public final class ServiceClient implements AutoCloseable {
                     new ServiceRefusal(
                             "has an invalid address; use host:port or https://host:port", e));
         }
+        return send(server, request -> request, timeout).thenApply(this::body);
+    }
+
+    /**
+     * Sends a request with the token, and returns the response whatever its status. The future
+     * fails with a {@link ServiceRefusal} for an invalid certificate.
+     *
+     * @param request adds the method, headers and body
+     * @param timeout the limit for the whole response
+     */
+    public CompletableFuture<HttpResponse<byte[]>> send(
+            ServerAddress server, UnaryOperator<HttpRequest.Builder> request, Duration timeout) {
         HostResolver.shared().cacheForOutage(server.host());
-        return http.send(server, this::showingToken, timeout)
+        return http.send(server, builder -> request.apply(showingToken(builder)), timeout)
                 .exceptionally(
                         failure -> {
                             throw failed(failure);
-                        })
-                .thenApply(this::body);
+                        });
     }
 
     private HttpRequest.Builder showingToken(HttpRequest.Builder request) {

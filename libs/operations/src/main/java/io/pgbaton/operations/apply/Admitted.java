@@ -11,6 +11,10 @@ import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.operations.adoption.AdoptionPlan;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +81,10 @@ public final class Admitted implements Checked {
      * Returns the names of the changed keys. Their values are omitted, because a parameter or
      * command may contain a secret.
      */
-    public String summary() {
+    private String summary() {
+        if (!adopted()) {
+            return "cluster file stored for adoption";
+        }
         List<String> names = changes().stream().map(line -> line.split(": ", 2)[0]).toList();
         return names.isEmpty() ? "cluster file stored" : String.join(", ", names);
     }
@@ -137,18 +144,18 @@ public final class Admitted implements Checked {
     /**
      * Stores the file in etcd, together with the {@code --recover} consent if one was given.
      *
-     * @param author the user recorded as having applied the file
      * @return the etcd revision, or empty if the stored file was changed concurrently
      */
-    public OptionalLong store(String author, Instant now) {
-        return store(author, now, Trust.NONE);
+    public OptionalLong store(Requester by, Instant now) {
+        return store(by, now, Trust.NONE);
     }
 
     /**
      * Stores the file together with an override that {@link #serversToCheck} has found to be
      * needed.
      */
-    public OptionalLong store(String author, Instant now, Trust trust) {
+    public OptionalLong store(Requester by, Instant now, Trust trust) {
+        String author = by.author();
         StoredSpec next = new StoredSpec(file.yaml(), author, now);
         List<Change<?>> changes =
                 new ArrayList<>(keys.declaredFile().changesToReplaceWith(next, spec()));
@@ -156,6 +163,15 @@ public final class Admitted implements Checked {
         remembered(author, now).ifPresent(changes::add);
         knownServers(now)
                 .ifPresent(known -> changes.addAll(trust.changes(keys, known, author, now)));
+        String summary =
+                summary()
+                        + (trust.nodes().isEmpty()
+                                ? ""
+                                : "; trust=" + String.join(",", trust.nodes()));
+        changes.addAll(
+                new AuditLog(store, keys.cluster())
+                        .changesToAdd(
+                                OperationRecord.of(OperationType.APPLY, by, now, summary), by));
         return ConfirmedWrite.commit(store, changes);
     }
 

@@ -3,13 +3,19 @@ package io.pgbaton.operations.apply;
 import io.pgbaton.cluster.spec.NormalizedFile;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;
-import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A file that declares an alert receiver, to which the gateway sends notifications. */
@@ -57,19 +63,23 @@ public final class ReceiverFile {
     /**
      * Stores the receiver file in etcd.
      *
-     * @param author the user recorded as having applied the file
      * @return the outcome, or empty if the receiver was changed concurrently
      */
-    public Optional<Outcome> store(Store store, String author, Instant now) {
+    public Optional<Outcome> store(Store store, Requester by, Instant now) {
         Optional<Versioned<StoredSpec>> before = store.get(key);
         Outcome outcome = outcome(before);
-        if (outcome != Outcome.UNCHANGED) {
-            StoredSpec next = new StoredSpec(yaml, author, now);
-            if (ConfirmedWrite.put(store, key, before, next).isEmpty()) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(outcome);
+        boolean same = outcome == Outcome.UNCHANGED;
+        OperationRecord operation =
+                OperationRecord.of(OperationType.APPLY, by, now, "receiver=" + spec.name())
+                        .withResult(
+                                same ? OperationResult.UNCHANGED : OperationResult.SUCCEEDED, null);
+        List<Change<StoredSpec>> changes =
+                same
+                        ? List.of()
+                        : List.of(Change.put(key, before, new StoredSpec(yaml, by.author(), now)));
+        return new AuditLog(store, AuditLog.GLOBAL).commit(operation, by, changes)
+                ? Optional.of(outcome)
+                : Optional.empty();
     }
 
     private Outcome outcome(Optional<Versioned<StoredSpec>> before) {

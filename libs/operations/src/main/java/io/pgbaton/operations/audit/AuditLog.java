@@ -1,28 +1,43 @@
 package io.pgbaton.operations.audit;
 
-import io.pgbaton.cluster.domain.AuditEntry;
-import io.pgbaton.cluster.domain.AuditEntry.Result;
 import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.AuditKeys.Queued;
+import io.pgbaton.operations.audit.AuditKeys.Stored;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /** Writes and reads the audit log of one cluster in etcd. Thread-safe. */
 public final class AuditLog {
-    /** The number of entries that are kept for each cluster. */
+
+    /**
+     * The name of the log for operations that belong to no cluster. No cluster can have this name.
+     */
+    public static final String GLOBAL = "_global";
+
+    /** The number of entries that are kept in each log. */
     static final int RETAINED = 1000;
 
-    /** The most deletions in one transaction; etcd allows 128 operations by default. */
-    private static final int DELETIONS = 100;
+    /**
+     * The number of entries that are kept in addition, for each group that a pipeline may repeat.
+     */
+    static final int RETAINED_WITHOUT_CHANGE = 100;
 
-    private static final System.Logger LOG = System.getLogger(AuditLog.class.getName());
+    /** Each entry takes up to two deletions, and etcd allows 128 operations in a transaction. */
+    private static final int DELETED_AT_ONCE = 50;
+
+    private static final Logger LOG = Logger.getLogger(AuditLog.class);
 
     private final Store store;
     private final String cluster;
@@ -32,105 +47,207 @@ public final class AuditLog {
         this.cluster = cluster;
     }
 
-    /**
-     * Stores a new entry atomically with the changes, and returns false if one of them conflicts.
-     */
-    public boolean record(AuditEntry entry, List<Change<?>> changes) {
-        List<Change<?>> all = new ArrayList<>(changes);
-        all.add(Change.create(Key.audit(cluster, entry.id()), entry));
-        if (ConfirmedWrite.commit(store, all).isEmpty()) {
-            return false;
-        }
-        trim();
-        return true;
+    /** Returns the changes that add a finished operation, for the transaction that performs it. */
+    public List<Change<?>> changesToAdd(OperationRecord finished, Requester by) {
+        return changes(new Stored(finished, null, by.fingerprint()));
+    }
+
+    /** Stores a finished operation atomically with its changes, and returns false on a conflict. */
+    public boolean commit(
+            OperationRecord finished, Requester by, List<? extends Change<?>> changes) {
+        return commit(changesToAdd(finished, by), changes);
     }
 
     /**
-     * Stores a request atomically with its entry, if it needs one, and returns false on a conflict.
+     * Stores an operation atomically with the request from which it gets its result.
+     *
+     * @return the pending operation; empty on a conflict
      */
-    public <T extends OperatorRequest> boolean submit(
-            Key<T> key, Optional<Versioned<T>> before, T request) {
-        before.ifPresent(previous -> recordResult(key, previous.value()));
-        Change<T> change = Change.put(key, before, request);
-        return RequestEntries.of(key, request)
-                .map(entry -> record(entry, List.of(change)))
-                .orElseGet(() -> ConfirmedWrite.commit(store, change).isPresent());
+    public <T extends OperatorRequest> Optional<OperationRecord> submit(
+            OperationRecord operation,
+            Requester by,
+            Key<T> key,
+            Optional<Versioned<T>> before,
+            T request) {
+        // The result of the previous request would be lost otherwise.
+        before.filter(old -> old.value().hasEnded())
+                .ifPresent(old -> storeResult(old.value().id()));
+        OperationRecord pending = RequestResults.update(operation, request);
+        return commit(
+                        changes(new Stored(pending, request.id(), by.fingerprint())),
+                        List.of(Change.put(key, before, request)))
+                ? Optional.of(pending)
+                : Optional.empty();
     }
 
-    /** Copies the result of a request that has ended to its entry. A failure is only logged. */
-    public void recordResult(Key<?> key, OperatorRequest request) {
-        Optional<AuditEntry> ended = RequestEntries.of(key, request);
-        if (ended.isEmpty() || !request.hasEnded()) {
-            return;
-        }
-        Key<AuditEntry> entry = Key.audit(cluster, request.id());
-        try {
-            Optional<Versioned<AuditEntry>> stored = store.get(entry);
-            if (stored.isPresent() && stored.get().value().result() == Result.PENDING) {
-                store.commit(null, List.of(Change.replace(entry, stored.get(), ended.get())));
-            }
-        } catch (StoreUnavailable | IllegalArgumentException e) {
-            LOG.log(System.Logger.Level.WARNING, "audit result not recorded key={0}", entry.path());
-        }
+    /** The entry comes first, because after a lost response only the first key is read back. */
+    private boolean commit(List<Change<?>> entry, List<? extends Change<?>> changes) {
+        List<Change<?>> all = new ArrayList<>(entry);
+        all.addAll(changes);
+        return ConfirmedWrite.commit(store, all).isPresent();
+    }
+
+    private List<Change<?>> changes(Stored entry) {
+        String id = entry.operation().id();
+        return List.of(
+                Change.create(AuditKeys.entry(cluster, id), entry),
+                Change.create(AuditKeys.queued(cluster, id), new Queued(cluster, id)));
+    }
+
+    /** Returns an operation in its current state; empty if it is not in the log. */
+    public Optional<OperationRecord> find(String id) {
+        return store.get(AuditKeys.entry(cluster, id)).map(found -> current(found.value()));
     }
 
     /**
-     * Returns the entries, oldest first. A pending entry shows the current state of its request.
+     * Returns the {@link Requester#fingerprint} of an operation; empty if it is not in the log, or
+     * has none.
      */
-    public List<AuditEntry> entries() {
-        return stored().stream()
-                .map(Versioned::value)
-                .map(entry -> entry.result() == Result.PENDING ? current(entry) : entry)
+    public Optional<String> fingerprint(String id) {
+        return store.get(AuditKeys.entry(cluster, id)).map(found -> found.value().fingerprint());
+    }
+
+    /**
+     * Returns the newest entries since a time, oldest first, without dry runs and without details.
+     */
+    public List<OperationRecord> list(Instant since, int limit) {
+        List<Stored> matching =
+                stored().stream()
+                        .map(Versioned::value)
+                        .filter(
+                                entry ->
+                                        !entry.operation().dryRun()
+                                                && !entry.operation().time().isBefore(since))
+                        .toList();
+        return matching.stream()
+                .skip(Math.max(0, matching.size() - limit))
+                .map(entry -> current(entry).withDetails(null))
                 .toList();
     }
 
-    private AuditEntry current(AuditEntry pending) {
-        return RequestEntries.keys(cluster).stream()
-                .filter(key -> key.path().endsWith("/" + pending.operation()))
+    /**
+     * Copies the result of a request to its entry.
+     *
+     * @return the stored operation, which may still be pending; empty if it is not in the log
+     */
+    public Optional<OperationRecord> storeResult(String id) {
+        Key<Stored> key = AuditKeys.entry(cluster, id);
+        return store.get(key)
+                .map(
+                        found -> {
+                            Stored old = found.value();
+                            OperationRecord now = current(old);
+                            Change<Stored> change =
+                                    Change.replace(
+                                            key,
+                                            found,
+                                            new Stored(now, old.requestId(), old.fingerprint()));
+                            boolean written =
+                                    !old.operation().hasEnded()
+                                            && now.hasEnded()
+                                            && store.commit(null, List.of(change)).isPresent();
+                            return written ? now : old.operation();
+                        });
+    }
+
+    private OperationRecord current(Stored entry) {
+        OperationRecord operation = entry.operation();
+        Optional<Key<? extends OperatorRequest>> key =
+                OperationType.labeled(operation.type()).flatMap(type -> type.requestKey(cluster));
+        if (operation.hasEnded() || key.isEmpty()) {
+            return operation;
+        }
+        Optional<? extends OperatorRequest> request = store.get(key.get()).map(Versioned::value);
+        if (request.isPresent() && request.get().id().equals(entry.requestId())) {
+            return RequestResults.update(operation, request.get());
+        }
+        // The writer that replaced the request may have stored the result after the entry was read.
+        return store.get(AuditKeys.entry(cluster, operation.id()))
+                .map(found -> found.value().operation())
+                .filter(OperationRecord::hasEnded)
+                .orElseGet(
+                        () ->
+                                operation.withResult(
+                                        OperationResult.UNKNOWN,
+                                        "the request was replaced before its result was recorded"));
+    }
+
+    /** Removes an entry from the queue of entries to publish. */
+    public void dequeue(String id) {
+        dequeuing(id).forEach(deletion -> store.commit(null, List.of(deletion)));
+    }
+
+    private Stream<Change<?>> dequeuing(String id) {
+        Key<Queued> key = AuditKeys.queued(cluster, id);
+        return store.get(key).stream().map(found -> Change.delete(key, found));
+    }
+
+    /**
+     * Deletes the oldest finished entries that exceed the retention, at most one batch per call.
+     */
+    public void trim() {
+        Map<Retention, List<Versioned<Stored>>> byEffect =
+                stored().stream()
+                        .filter(entry -> entry.value().operation().hasEnded())
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> Retention.of(entry.value().operation())));
+        List<Change<?>> deletions = new ArrayList<>();
+        byEffect.entrySet().stream()
                 .flatMap(
-                        key ->
-                                store
-                                        .get(key)
-                                        .flatMap(found -> RequestEntries.of(key, found.value()))
-                                        .stream())
-                .filter(entry -> entry.id().equals(pending.id()))
-                .findFirst()
-                .orElseGet(() -> pending.withResult(Result.UNKNOWN, null));
+                        group ->
+                                group.getValue().stream()
+                                        .limit(
+                                                Math.max(
+                                                        0,
+                                                        group.getValue().size()
+                                                                - group.getKey().limit())))
+                .limit(DELETED_AT_ONCE)
+                .forEach(
+                        old -> {
+                            String id = old.value().operation().id();
+                            deletions.add(Change.delete(AuditKeys.entry(cluster, id), old));
+                            dequeuing(id).forEach(deletions::add);
+                        });
+        if (!deletions.isEmpty()) {
+            store.commit(null, deletions);
+        }
     }
 
-    private List<Versioned<AuditEntry>> stored() {
-        List<Versioned<AuditEntry>> entries = new ArrayList<>();
-        for (Store.RawEntry raw :
-                store.list(Key.auditPrefix(cluster)).entries().stream()
-                        .sorted(Comparator.comparingLong(Store.RawEntry::createRevision))
-                        .toList()) {
+    /** The groups of entries that are counted separately. */
+    private enum Retention {
+        OPERATIONS,
+        NO_EFFECT,
+        REFUSED_FILES;
+
+        static Retention of(OperationRecord operation) {
+            if (operation.dryRun() || operation.result() == OperationResult.UNCHANGED) {
+                return NO_EFFECT;
+            }
+            return operation.is(OperationType.APPLY)
+                            && operation.result() == OperationResult.REFUSED
+                    ? REFUSED_FILES
+                    : OPERATIONS;
+        }
+
+        int limit() {
+            return this == OPERATIONS ? RETAINED : RETAINED_WITHOUT_CHANGE;
+        }
+    }
+
+    private List<Versioned<Stored>> stored() {
+        List<Versioned<Stored>> entries = new ArrayList<>();
+        for (Store.RawEntry raw : store.list(AuditKeys.entry(cluster, "").path()).entries()) {
             try {
-                entries.add(store.read(raw, AuditEntry.class));
+                entries.add(store.read(raw, Stored.class));
             } catch (IllegalArgumentException e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "audit entry is unreadable key={0}",
-                        raw.path());
+                LOG.warnf("skipping an unreadable audit entry key=%s", raw.path());
             }
         }
-        entries.sort(Comparator.comparing(entry -> entry.value().time()));
+        entries.sort(
+                Comparator.<Versioned<Stored>, Instant>comparing(
+                                entry -> entry.value().operation().time())
+                        .thenComparingLong(Versioned::createRevision));
         return entries;
-    }
-
-    private void trim() {
-        try {
-            List<Versioned<AuditEntry>> entries = stored();
-            List<Change<?>> deletions =
-                    entries.stream()
-                            .limit(Math.clamp(entries.size() - (long) RETAINED, 0, DELETIONS))
-                            .<Change<?>>map(
-                                    old -> Change.delete(Key.audit(cluster, old.value().id()), old))
-                            .toList();
-            if (!deletions.isEmpty()) {
-                store.commit(null, deletions);
-            }
-        } catch (StoreUnavailable e) {
-            LOG.log(System.Logger.Level.WARNING, "audit log not trimmed cluster={0}", cluster);
-        }
     }
 }

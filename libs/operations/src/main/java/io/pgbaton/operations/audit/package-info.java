@@ -1,4 +1,4 @@
-/** The audit log: who requested an operation, when, why, and its result. */
+/** The audit log, which records each operation and its result (docs/audit.md). */
 @NullMarked
 package io.pgbaton.operations.audit;
 

@@ -1,11 +1,15 @@
 package io.pgbaton.operations.eventtext;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.EventType;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Formats an event as one line in CloudEvents' structured JSON format (JSON Event Format 1.0.2).
@@ -14,7 +18,26 @@ public final class CloudEventLine {
 
     private CloudEventLine() {}
 
+    /** Returns the event as one line. */
     public static String of(Envelope envelope) {
+        return tree(envelope).toString();
+    }
+
+    /**
+     * Parses the result of {@link #tree}.
+     *
+     * @return the event; empty if this version does not know its type
+     */
+    public static Optional<Envelope> parse(JsonNode event) {
+        Map<String, String> headers = new HashMap<>();
+        event.properties()
+                .forEach(field -> headers.put("ce_" + field.getKey(), field.getValue().asText()));
+        return EventCodec.decode(
+                headers, event.path("data").toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the event as a JSON object. */
+    public static JsonNode tree(Envelope envelope) {
         ObjectMapper json = EventCodec.json();
         EventType type = EventType.of(envelope.data());
         ObjectNode event = json.createObjectNode();
@@ -27,10 +50,6 @@ public final class CloudEventLine {
         event.put("dataschema", type.dataschema());
         event.put("datacontenttype", "application/json");
         event.set("data", json.valueToTree(envelope.data()));
-        try {
-            return json.writeValueAsString(event);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialize " + envelope, e);
-        }
+        return event;
     }
 }

@@ -11,6 +11,7 @@ import io.pgbaton.events.Event;
 import io.pgbaton.events.EventType;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeRejoined;
+import io.pgbaton.events.OperationRecorded;
 import io.pgbaton.events.PoolApplied;
 import io.pgbaton.events.PoolDrifted;
 import io.pgbaton.events.PoolFailed;
@@ -165,6 +166,15 @@ public final class EventLine {
                     "restored in %d ms, with a potential data loss (RPO) of %d ms"
                             .formatted(e.tookMillis(), e.lostMillis());
             case DrillFailed e -> "FAILED: " + e.reason();
+            case OperationRecorded e ->
+                    "%s, requested by %s (%s)%s%s%s"
+                            .formatted(
+                                    e.result().toLowerCase(Locale.ROOT),
+                                    e.author(),
+                                    e.authentication(),
+                                    e.summary().isEmpty() ? "" : ", " + e.summary(),
+                                    e.reason() == null ? "" : "; reason: " + e.reason(),
+                                    e.detail() == null ? "" : "; " + e.detail());
         };
     }
 

@@ -9,6 +9,7 @@ import io.pgbaton.events.DrillFailed;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeRejoined;
+import io.pgbaton.events.OperationRecorded;
 import io.pgbaton.events.PoolApplied;
 import io.pgbaton.events.PoolDrifted;
 import io.pgbaton.events.PoolFailed;
@@ -80,6 +81,13 @@ public final class EventSummary {
             case BackupCompleted e -> Optional.of("A backup was taken.");
             case BackupFailed e -> Optional.of("A backup failed: " + e.reason() + ".");
             case DrillCompleted e -> Optional.of("A restore drill of the newest backup succeeded.");
+            case OperationRecorded e ->
+                    Optional.of(
+                            "The operation \"%s\" by %s ended: %s."
+                                    .formatted(
+                                            e.operation(),
+                                            e.author(),
+                                            e.result().toLowerCase(Locale.ROOT)));
             case DrillFailed e ->
                     Optional.of("The newest backup cannot be restored: " + e.reason() + ".");
         };

@@ -7,8 +7,12 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.requests.ClusterOperations;
+import io.pgbaton.operations.requests.EtcdOperations;
+import io.pgbaton.operations.requests.OperationRequest;
+import io.pgbaton.operations.requests.OperationWait;
 import io.pgbaton.operations.requests.RequestFailedException;
-import io.pgbaton.operations.requests.SwitchoverRequests;
 import io.pgbaton.operations.status.StatusReader;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -90,11 +94,12 @@ public final class Measurement {
      */
     public MeasuredSwitchover run(
             String author,
+            @Nullable String reason,
             @Nullable String to,
             SwitchoverRequest.@Nullable Drain drain,
             Listener listener) {
         try {
-            measure(author, to, drain, listener);
+            measure(author, reason, to, drain, listener);
         } catch (MeasurementException | RequestFailedException e) {
             problems.add(e.getMessage() + whatOfTheOrder(e instanceof MeasurementException));
         } catch (StoreUnavailable e) {
@@ -128,6 +133,7 @@ public final class Measurement {
 
     private void measure(
             String author,
+            @Nullable String reason,
             @Nullable String to,
             SwitchoverRequest.@Nullable Drain drain,
             Listener listener) {
@@ -145,20 +151,29 @@ public final class Measurement {
         writers.start(table);
         listener.onWritersStarted(table.name(), old.node());
 
-        SwitchoverRequests orders =
-                new SwitchoverRequests(cluster.store(), cluster.name(), cluster.clock());
+        ClusterOperations operations =
+                new EtcdOperations(cluster.store(), cluster.name(), cluster.clock());
         waits.sleep(Duration.ZERO);
         long ordered = System.nanoTime();
         sent = true;
-        request = orders.submit(author, to, null, false, drain);
+        OperationRecord submitted =
+                operations.submit(
+                        OperationRequest.Switchover.of(reason, false, to, null, drain), author);
+        request = submitted.request(SwitchoverRequest.class);
         SwitchoverRequest end =
-                orders.await(
-                        request,
-                        (running, journal) -> {
-                            request = running;
-                            listener.progress(running, journal);
-                        },
-                        millis -> waits.sleep(Duration.ofMillis(millis)));
+                new OperationWait(
+                                operations,
+                                cluster.clock(),
+                                millis -> waits.sleep(Duration.ofMillis(millis)))
+                        .await(
+                                submitted,
+                                running -> {
+                                    SwitchoverRequest current =
+                                            running.request(SwitchoverRequest.class);
+                                    request = current;
+                                    listener.progress(current, running.journal());
+                                })
+                        .request(SwitchoverRequest.class);
         long ended = System.nanoTime();
         request = end;
         listener.progress(end, Optional.empty());

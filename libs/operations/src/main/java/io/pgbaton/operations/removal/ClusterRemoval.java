@@ -12,6 +12,10 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +121,7 @@ public final class ClusterRemoval {
                 throw unfinished(cluster, String.join("; ", failures));
             }
             deleteHistory(role);
-            commitRemoval(role, keys);
+            commitRemoval(role, keys, Requester.selfDeclared(author, reason));
         } catch (StepGuard.LeadershipLost e) {
             throw unfinished(cluster, String.valueOf(e.getMessage()));
         }
@@ -192,12 +196,20 @@ public final class ClusterRemoval {
     }
 
     /** Commits the last transaction of the removal. */
-    private void commitRemoval(DeciderRole role, ClusterSnapshot keys) {
+    private void commitRemoval(DeciderRole role, ClusterSnapshot keys, Requester by) {
         List<Change<?>> changes =
-                List.of(
-                        deletion(keys, PendingRemoval.key(cluster)),
-                        deletion(keys, Key.identities(cluster)),
-                        deletion(keys, Key.decider(cluster)));
+                new ArrayList<>(
+                        new AuditLog(store, cluster)
+                                .changesToAdd(
+                                        OperationRecord.of(
+                                                OperationType.CLUSTER_REMOVE,
+                                                by,
+                                                clock.instant(),
+                                                ""),
+                                        by));
+        changes.add(deletion(keys, PendingRemoval.key(cluster)));
+        changes.add(deletion(keys, Key.identities(cluster)));
+        changes.add(deletion(keys, Key.decider(cluster)));
         if (!commitIfUndeclared(role, changes)) {
             throw changedConcurrently();
         }

@@ -35,7 +35,7 @@ public final class DeclaredNodes {
     public static void require(ClusterSpec spec, String node) {
         Sites sites = spec.sites();
         if (sites != null && spec.isRemote(node)) {
-            throw new RequestFailedException(
+            throw RequestFailedException.invalid(
                     "%s is at site %s, but this etcd belongs to site %s; connect to that node's site (--etcd), and use pgbaton site take there to make it the active site"
                             .formatted(node, sites.other(), sites.here()));
         }
@@ -43,7 +43,7 @@ public final class DeclaredNodes {
             return;
         }
         List<String> known = spec.nodes().stream().map(ClusterSpec.Node::name).toList();
-        throw new RequestFailedException(
+        throw RequestFailedException.invalid(
                 "%s is not in the cluster file of %s; %s"
                         .formatted(
                                 node,

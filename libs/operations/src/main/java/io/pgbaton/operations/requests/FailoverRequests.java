@@ -2,119 +2,116 @@ package io.pgbaton.operations.requests;
 
 import io.pgbaton.cluster.domain.FailoverReport;
 import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.Refusal;
-import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * Requests forced failovers from a cluster's decider, for cases in which automatic failover is
  * refused.
  */
-public final class FailoverRequests {
+record FailoverRequests(RequestClient client) {
 
-    private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
+    /** How long the report of a dry run can be accepted. */
+    private static final Duration REPORT_LIFETIME = Duration.ofMinutes(15);
 
-    private final RequestClient<ForcedFailoverRequest> orders;
-
-    /** Receives the state of a failover at each poll after it has begun. */
-    @FunctionalInterface
-    public interface Progress {
-
-        /**
-         * Reports the current state of the failover.
-         *
-         * @param journal the latest recovery journal
-         * @param refusal the decider's latest refusal
-         */
-        void onProgress(
-                ForcedFailoverRequest running,
-                Optional<Journal> journal,
-                Optional<Refusal> refusal);
+    /**
+     * Requests a dry run, or the failover that a dry run has reported on, without waiting for it.
+     *
+     * @throws RequestFailedException if Patroni manages the cluster, an option is invalid, the dry
+     *     run is outdated, or another request is pending
+     */
+    OperationRecord submit(OperationRequest.Failover options, Requester by) {
+        RunByPatroni.refuseIfPatroni(client.store(), client.cluster(), "patronictl failover");
+        ForcedFailoverRequest request =
+                options.dryRun() ? dryRun(options, by) : accepted(options, by);
+        return client.submit(
+                client.record(
+                                OperationType.FAILOVER,
+                                by,
+                                "to",
+                                request.to(),
+                                "fenced",
+                                request.fenced(),
+                                "without",
+                                request.without())
+                        .asDryRun(options.dryRun()),
+                by,
+                Key.failover(client.cluster()),
+                request,
+                known -> known.waiting() || isProgressing(known),
+                _ -> "check it with pgbaton status, or wait up to a minute for it to be answered");
     }
 
     /**
-     * Creates a client for one cluster.
-     *
-     * @param clock the source of the requests' timestamps
+     * A running failover that has been refused, or takes too long, may be replaced by one that
+     * accepts a greater loss.
      */
-    public FailoverRequests(Store store, String cluster, InstantSource clock) {
-        this.orders =
-                new RequestClient<>(
-                        store,
-                        cluster,
-                        clock,
-                        Key.failover(cluster),
-                        "failover",
-                        "or wait up to a minute for it to be answered",
-                        ForcedFailoverRequest::waiting,
-                        UNTIL_ENDED);
+    private boolean isProgressing(ForcedFailoverRequest known) {
+        return !known.hasEnded()
+                && client.now().isBefore(known.asked().plus(OperatorRequest.EXPIRES))
+                && client.store()
+                        .get(Key.refusal(client.cluster()))
+                        .filter(refusal -> known.runsIn(refusal.value().epoch()))
+                        .isEmpty();
     }
 
-    /**
-     * Requests a report on what a forced failover would do and what data could be lost, without
-     * waiting for the answer.
-     *
-     * @param why the reason, which is recorded
-     * @param to the node to promote; null for the best candidate
-     * @param fenced whether the author has made sure that the old primary is powered off, or
-     *     isolated from clients and standbys
-     * @throws RequestFailedException if Patroni manages the cluster, the cluster file has no such
-     *     node, or another request is pending
-     */
-    public ForcedFailoverRequest requestReport(
-            String author, String why, @Nullable String to, boolean fenced) {
-        RunByPatroni.refuseIfPatroni(orders.store(), orders.cluster(), "patronictl failover");
-        DeclaredNodes.require(orders.store(), orders.cluster(), to);
-        return orders.submit(
-                ForcedFailoverRequest.dryRun(
-                        RequestClient.newRequestId(), author, why, to, fenced, orders.now()));
+    private ForcedFailoverRequest dryRun(OperationRequest.Failover options, Requester by) {
+        if (options.accept() != null) {
+            throw RequestFailedException.invalid("accept cannot be combined with dryRun");
+        }
+        DeclaredNodes.require(client.store(), client.cluster(), options.to());
+        return ForcedFailoverRequest.dryRun(
+                by.id(),
+                by.author(),
+                Objects.requireNonNullElse(by.reason(), "dry run"),
+                options.to(),
+                options.fenced(),
+                client.now());
     }
 
-    /**
-     * Requests the failover that {@link #requestReport} reported on, accepting the data loss shown
-     * in the report. Does not wait for it.
-     *
-     * @throws RequestFailedException if another request is pending
-     */
-    public ForcedFailoverRequest requestFailover(ForcedFailoverRequest looked) {
-        FailoverReport report = looked.report();
-        List<String> missing = report == null ? List.of() : report.missing();
-        return orders.submit(looked.confirm(RequestClient.newRequestId(), missing, orders.now()));
-    }
-
-    /**
-     * Waits for a request to end, and returns its final state. Cancels the request if no decider
-     * starts it in time.
-     *
-     * @param sleep waits for the given number of milliseconds
-     * @throws RequestFailedException if the request does not end in time, or another request
-     *     replaces it
-     */
-    public ForcedFailoverRequest await(
-            ForcedFailoverRequest asked, Progress progress, LongConsumer sleep) {
-        Store store = orders.store();
-        Key<Journal> journal = Key.recovery(orders.cluster());
-        Key<Refusal> refusal = Key.refusal(orders.cluster());
-        return orders.await(
-                asked,
-                running ->
-                        progress.onProgress(
-                                running,
-                                RequestClient.look(store, journal).map(Versioned::value),
-                                RequestClient.look(store, refusal).map(Versioned::value)),
-                waiting ->
-                        waiting.endedWithoutChange(
-                                ForcedFailoverRequest.State.CANCELLED,
-                                "no coordinator started it in time",
-                                null),
-                sleep);
+    private ForcedFailoverRequest accepted(OperationRequest.Failover options, Requester by) {
+        String id = options.accept();
+        String reason = by.reason();
+        if (id == null || reason == null || options.to() != null || options.fenced()) {
+            throw RequestFailedException.invalid(
+                    "a forced failover needs reason, and the ID of its dry run in accept; give to and fenced only in the dry run");
+        }
+        ForcedFailoverRequest checked =
+                client.log()
+                        .find(id)
+                        .filter(
+                                found ->
+                                        found.is(OperationType.FAILOVER)
+                                                && found.dryRun()
+                                                && found.result() == OperationResult.SUCCEEDED)
+                        .orElseThrow(
+                                () ->
+                                        RequestFailedException.invalid(
+                                                "accept must be the ID of a successful dry run of a forced failover of "
+                                                        + client.cluster()))
+                        .request(ForcedFailoverRequest.class);
+        FailoverReport report = Objects.requireNonNull(checked.report());
+        // The confirmations in the dry run apply only to the primary that it has reported on.
+        boolean outdated =
+                client.now().isAfter(checked.asked().plus(REPORT_LIFETIME))
+                        || client.store()
+                                .get(Key.topology(client.cluster()))
+                                .filter(found -> !found.value().primary().equals(report.from()))
+                                .isPresent();
+        if (outdated) {
+            throw new RequestFailedException(
+                    "the dry run is more than %d minutes old, or %s is no longer the primary of %s; nothing was changed; start again with a new dry run"
+                            .formatted(
+                                    REPORT_LIFETIME.toMinutes(), report.from(), client.cluster()));
+        }
+        return ForcedFailoverRequest.dryRun(
+                        by.id(), by.author(), reason, checked.to(), checked.fenced(), client.now())
+                .confirm(by.id(), report.missing(), client.now());
     }
 }

@@ -1,49 +1,52 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.AuditEntry;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
-import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationDetails;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Places and releases holds, which prevent a cluster's decider from starting a recovery. */
-public final class HoldRequests {
-
-    private final Store store;
-    private final String cluster;
-    private final Key<Hold> key;
-
-    public HoldRequests(Store store, String cluster) {
-        this.store = store;
-        this.cluster = cluster;
-        this.key = Key.hold(cluster);
-    }
+record HoldRequests(RequestClient client) {
 
     /**
-     * Places a hold on the cluster.
+     * Places a hold on the cluster, and replaces any existing one.
      *
-     * @return the hold that was replaced, whether active or expired
-     * @throws RequestFailedException if the hold was changed concurrently
+     * @throws RequestFailedException if an option is invalid, or the hold was changed concurrently
      */
-    public Optional<Hold> hold(Hold next) {
-        Optional<Versioned<Hold>> before = store.get(key);
-        AuditEntry entry =
-                AuditEntry.succeeded(
-                        next.since(),
-                        "hold",
-                        next.author(),
-                        next.reason(),
-                        next.until() == null ? "until released" : "until " + next.until());
-        if (!new AuditLog(store, cluster).record(entry, List.of(Change.put(key, before, next)))) {
-            throw changedMeanwhile();
+    OperationRecord hold(OperationRequest.PlaceHold options, Requester by) {
+        String reason = by.reason();
+        if (reason == null) {
+            throw RequestFailedException.invalid("a hold needs a reason");
         }
-        return before.map(Versioned::value);
+        String length = options.duration();
+        Instant now = client.now();
+        Instant until =
+                length == null
+                        ? null
+                        : now.plus(
+                                RequestClient.duration(
+                                        "duration",
+                                        length,
+                                        Duration.ofMillis(1),
+                                        OperationRequest.PlaceHold.LONGEST));
+        Hold hold = new Hold(Hold.Kind.OPERATOR, by.author(), reason, now, until);
+        Optional<Versioned<Hold>> before = client.store().get(key());
+        return commit(
+                client.record(OperationType.HOLD, by, "for", length)
+                        .withDetails(
+                                OperationDetails.ofHold(
+                                        hold, before.map(Versioned::value).orElse(null))),
+                by,
+                List.of(Change.put(key(), before, hold)));
     }
 
     /**
@@ -51,39 +54,43 @@ public final class HoldRequests {
      *
      * @param ack whether to release only the hold that follows a failover, and not an operator's
      *     hold
-     * @return the hold that was released
      * @throws RequestFailedException if {@code ack} is set and the hold is an operator's, or if the
      *     hold was changed concurrently
      */
-    public Optional<Hold> release(
-            boolean ack, String author, @Nullable String reason, Instant now) {
-        Optional<Versioned<Hold>> held = store.get(key);
-        if (ack && held.filter(h -> h.value().kind() == Hold.Kind.OPERATOR).isPresent()) {
-            Hold theirs = held.get().value();
+    OperationRecord release(boolean ack, Requester by) {
+        OperationRecord release = client.record(OperationType.RELEASE, by, "ack", ack);
+        Versioned<Hold> held = client.store().get(key()).orElse(null);
+        if (held == null) {
+            return commit(
+                    release.withResult(OperationResult.UNCHANGED, "the cluster was not on hold"),
+                    by,
+                    List.of());
+        }
+        Hold hold = held.value();
+        if (ack && hold.kind() == Hold.Kind.OPERATOR) {
             throw new RequestFailedException(
                     "cluster %s has a manual hold by %s: %s; --ack only acknowledges a failover, so remove this hold with pgbaton release"
-                            .formatted(cluster, theirs.author(), theirs.reason()));
+                            .formatted(client.cluster(), hold.author(), hold.reason()));
         }
-        if (held.isPresent()
-                && !new AuditLog(store, cluster)
-                        .record(
-                                AuditEntry.succeeded(
-                                        now,
-                                        "release",
-                                        author,
-                                        reason,
-                                        "was " + held.get().value().describe()),
-                                List.of(Change.delete(key, held.get())))) {
-            throw changedMeanwhile();
-        }
-        return held.map(Versioned::value);
+        return commit(
+                release.withResult(OperationResult.SUCCEEDED, "the cluster was " + hold.describe())
+                        .withDetails(OperationDetails.ofHold(null, hold)),
+                by,
+                List.of(Change.delete(key(), held)));
     }
 
-    private RequestFailedException changedMeanwhile() {
-        return new RequestFailedException(
-                "the hold on "
-                        + cluster
-                        + " was changed concurrently; check it with pgbaton status,"
-                        + " then try again");
+    private OperationRecord commit(
+            OperationRecord operation, Requester by, List<Change<Hold>> changes) {
+        if (!client.log().commit(operation, by, changes)) {
+            throw new RequestFailedException(
+                    "the hold on "
+                            + client.cluster()
+                            + " was changed concurrently; check it with pgbaton status, then try again");
+        }
+        return operation;
+    }
+
+    private Key<Hold> key() {
+        return Key.hold(client.cluster());
     }
 }

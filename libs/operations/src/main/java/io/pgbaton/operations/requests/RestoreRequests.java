@@ -13,14 +13,16 @@ import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -35,7 +37,7 @@ public final class RestoreRequests {
     private static final String INSTEAD =
             "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/backups.md)";
 
-    private final RequestClient<Restoration> orders;
+    private final RequestClient orders;
 
     /**
      * Creates a client for one cluster.
@@ -43,16 +45,7 @@ public final class RestoreRequests {
      * @param clock the source of the requests' timestamps
      */
     public RestoreRequests(Store store, String cluster, InstantSource clock) {
-        this.orders =
-                new RequestClient<>(
-                        store,
-                        cluster,
-                        clock,
-                        Key.restoration(cluster),
-                        "restore",
-                        "or cancel it with pgbaton restore --cancel",
-                        known -> !known.hasEnded(),
-                        ChronoUnit.FOREVER.getDuration());
+        this.orders = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -64,7 +57,7 @@ public final class RestoreRequests {
      * @param discard whether the old data may be deleted if there is no disk space for both copies
      */
     public record RestoreParameters(
-            String author,
+            Requester by,
             @Nullable Instant until,
             @Nullable String source,
             Set<String> gone,
@@ -98,8 +91,8 @@ public final class RestoreRequests {
         requireRolledBack(last, keys, wish.gone());
         int sealed = topology == null ? 0 : topology.timeline();
         return new Restoration(
-                RequestClient.newRequestId(),
-                wish.author(),
+                wish.by().id(),
+                wish.by().author(),
                 orders.now(),
                 wish.until(),
                 Restoration.timelineAt(last, wish.until(), sealed),
@@ -213,33 +206,43 @@ public final class RestoreRequests {
     }
 
     /**
-     * Stores the restore request in etcd.
-     *
-     * @throws RequestFailedException if another restore is in progress
-     */
-    public Restoration submit(Restoration planned) {
-        return orders.submit(planned);
-    }
-
-    /**
-     * Waits without a time limit for the restore to end, and returns its final state. The restore
+     * Stores the restore request, and waits without a time limit for its final state. The restore
      * continues if the caller stops waiting.
      *
-     * @param progress called with what the restore is waiting for, whenever that changes
+     * @param by the requester for which the restore was planned
+     * @param progress called with what the restore is waiting for, at each poll
      * @param sleep waits for the given number of milliseconds
+     * @throws RequestFailedException if another restore is in progress
      */
-    public Restoration await(Restoration asked, Consumer<String> progress, LongConsumer sleep) {
-        AtomicReference<String> told = new AtomicReference<>("");
-        return orders.await(
-                asked,
-                order -> {
-                    String now = order.answer();
-                    if (now != null && !now.equals(told.getAndSet(now))) {
-                        progress.accept(now);
-                    }
-                },
-                order -> order,
-                sleep);
+    public Restoration run(
+            Restoration planned, Requester by, Consumer<String> progress, LongConsumer sleep) {
+        OperationRecord submitted =
+                orders.submit(
+                        orders.record(
+                                OperationType.RESTORE,
+                                by,
+                                "time",
+                                planned.until(),
+                                "node",
+                                planned.source(),
+                                "gone",
+                                planned.gone(),
+                                "discard",
+                                planned.discard()),
+                        by,
+                        Key.restoration(orders.cluster()),
+                        planned,
+                        known -> !known.hasEnded(),
+                        _ ->
+                                "check it with pgbaton status, or cancel it with pgbaton restore --cancel");
+        return new OperationWait(
+                        new EtcdOperations(orders.store(), orders.cluster(), orders.clock()),
+                        orders.clock(),
+                        sleep)
+                .await(
+                        submitted,
+                        running -> Optional.ofNullable(running.detail()).ifPresent(progress))
+                .request(Restoration.class);
     }
 
     /**
@@ -247,8 +250,11 @@ public final class RestoreRequests {
      *
      * @throws RequestFailedException if no restore is running
      */
-    public Restoration cancel(String author) {
-        return change(order -> order.cancelled("canceled by " + author));
+    public Restoration cancel(Requester by) {
+        return change(
+                orders.record(OperationType.CANCEL, by, "operation", OperationType.RESTORE.label()),
+                by,
+                order -> order.cancelled("canceled by " + by.author()));
     }
 
     /**
@@ -258,11 +264,28 @@ public final class RestoreRequests {
      * @param discard whether the old data may be deleted if there is no disk space for both copies
      * @throws RequestFailedException if no restore is running
      */
-    public Restoration allow(Set<String> gone, boolean discard) {
-        return change(order -> order.withConfirmations(gone, discard));
+    public Restoration allow(Requester by, Set<String> gone, boolean discard) {
+        return change(
+                orders.record(OperationType.RESTORE_CONFIRM, by, "gone", gone, "discard", discard),
+                by,
+                order -> order.withConfirmations(gone, discard));
     }
 
-    private Restoration change(UnaryOperator<Restoration> change) {
-        return orders.change(found -> found.filter(known -> !known.hasEnded()).map(change));
+    private Restoration change(
+            OperationRecord operation, Requester by, UnaryOperator<Restoration> change) {
+        return orders.change(
+                        operation,
+                        by,
+                        Key.restoration(orders.cluster()),
+                        found ->
+                                found.filter(known -> !known.hasEnded())
+                                        .map(change)
+                                        .orElseThrow(
+                                                () ->
+                                                        new RequestFailedException(
+                                                                "no restore of "
+                                                                        + orders.cluster()
+                                                                        + " is pending")))
+                .request(Restoration.class);
     }
 }

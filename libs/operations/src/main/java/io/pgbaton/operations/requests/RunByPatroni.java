@@ -31,7 +31,7 @@ public final class RunByPatroni {
      */
     public static void refuseIfPatroni(ClusterSpec spec, String instead) {
         if (spec.engine() == ClusterSpec.Engine.PATRONI) {
-            throw new RequestFailedException(
+            throw RequestFailedException.invalid(
                     "%s is managed by Patroni, which performs this operation itself; use %s"
                             .formatted(spec.name(), instead));
         }

@@ -7,12 +7,14 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterSnapshot;
-import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
-import java.time.Duration;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationResult;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Submits an operator's requests to the local decider of a cluster with two sites. */
 public final class SiteRequests {
-    private static final Duration UNTIL_ENDED = Duration.ofMinutes(2);
-
-    private final RequestClient<SiteActivationRequest> orders;
+    private final RequestClient orders;
 
     /**
      * Creates a client for one cluster.
@@ -33,16 +33,7 @@ public final class SiteRequests {
      * @param clock the source of the requests' timestamps
      */
     public SiteRequests(Store store, String cluster, InstantSource clock) {
-        this.orders =
-                new RequestClient<>(
-                        store,
-                        cluster,
-                        clock,
-                        Key.siteTake(cluster),
-                        "site switchover or failover",
-                        "and try again in a minute",
-                        known -> known.waiting() && !known.expired(clock.instant()),
-                        UNTIL_ENDED);
+        this.orders = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -71,27 +62,38 @@ public final class SiteRequests {
      *     replaces it
      */
     public SiteActivationRequest requestActivation(
-            String author,
+            Requester by,
             boolean dryRun,
             SiteActivationRequest.@Nullable Force force,
             BiConsumer<SiteActivationRequest, Optional<Journal>> progress,
             LongConsumer sleep) {
-        SiteActivationRequest asked =
+        OperationRecord submitted =
                 orders.submit(
+                        orders.record(
+                                        OperationType.SITE_TAKE,
+                                        by,
+                                        "force",
+                                        force != null,
+                                        "fenced",
+                                        force != null && force.fenced())
+                                .asDryRun(dryRun),
+                        by,
+                        Key.siteTake(orders.cluster()),
                         SiteActivationRequest.request(
-                                RequestClient.newRequestId(), author, orders.now(), dryRun, force));
-        Key<Journal> journal = Key.recovery(orders.cluster());
-        return orders.await(
-                asked,
-                order ->
-                        progress.accept(
-                                order,
-                                RequestClient.look(orders.store(), journal).map(Versioned::value)),
-                waiting ->
-                        waiting.ended(
-                                SiteActivationRequest.State.REFUSED,
-                                "no coordinator started it in time"),
-                sleep);
+                                by.id(), by.author(), orders.now(), dryRun, force),
+                        known -> known.waiting() && !known.expired(orders.now()),
+                        _ -> "check it with pgbaton status, and try again in a minute");
+        return new OperationWait(
+                        new EtcdOperations(orders.store(), orders.cluster(), orders.clock()),
+                        orders.clock(),
+                        sleep)
+                .await(
+                        submitted,
+                        running ->
+                                progress.accept(
+                                        running.request(SiteActivationRequest.class),
+                                        running.journal()))
+                .request(SiteActivationRequest.class);
     }
 
     /**
@@ -100,27 +102,35 @@ public final class SiteRequests {
      *
      * @return the affected rejoin records, as they were before the change
      */
-    public List<Rejoin> acknowledge() {
+    public List<Rejoin> acknowledge(Requester by) {
         Store store = orders.store();
         List<Rejoin> seen = new ArrayList<>();
+        List<Change<Rejoin>> changes = new ArrayList<>();
         for (Store.RawEntry entry : store.list(Key.rejoinsPrefix(orders.cluster())).entries()) {
             Versioned<Rejoin> found = store.read(entry, Rejoin.class);
             Rejoin rejoin = found.value();
             if (rejoin.kept() != null) {
-                if (ConfirmedWrite.commit(
-                                store,
-                                Change.replace(
-                                        Key.rejoin(orders.cluster(), rejoin.epoch(), rejoin.node()),
-                                        found,
-                                        rejoin.acknowledged()))
-                        .isEmpty()) {
-                    throw new RequestFailedException(
-                            "the rejoin record of "
-                                    + rejoin.node()
-                                    + " was changed concurrently; try again");
-                }
+                changes.add(
+                        Change.replace(
+                                Key.rejoin(orders.cluster(), rejoin.epoch(), rejoin.node()),
+                                found,
+                                rejoin.acknowledged()));
                 seen.add(rejoin);
             }
+        }
+        OperationRecord operation =
+                orders.record(
+                                OperationType.SITE_ACK,
+                                by,
+                                "nodes",
+                                seen.stream().map(Rejoin::node).toList())
+                        .withResult(
+                                seen.isEmpty()
+                                        ? OperationResult.UNCHANGED
+                                        : OperationResult.SUCCEEDED,
+                                null);
+        if (!orders.log().commit(operation, by, changes)) {
+            throw new RequestFailedException("a rejoin record was changed concurrently; try again");
         }
         return seen;
     }

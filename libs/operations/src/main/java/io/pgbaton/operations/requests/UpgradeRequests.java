@@ -7,9 +7,12 @@ import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.OperationRecord;
+import io.pgbaton.operations.audit.OperationType;
+import io.pgbaton.operations.audit.Requester;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +29,7 @@ public final class UpgradeRequests {
 
     private static final long LOOK_MILLIS = 200;
 
-    private final RequestClient<MajorUpgrade> orders;
+    private final RequestClient orders;
 
     /**
      * Creates a client for one cluster.
@@ -34,16 +37,7 @@ public final class UpgradeRequests {
      * @param clock the source of the requests' timestamps
      */
     public UpgradeRequests(Store store, String cluster, InstantSource clock) {
-        this.orders =
-                new RequestClient<>(
-                        store,
-                        cluster,
-                        clock,
-                        Key.majorUpgrade(cluster),
-                        "major upgrade",
-                        "or end it with pgbaton major-upgrade cancel or finish",
-                        known -> !known.hasEnded(),
-                        ChronoUnit.FOREVER.getDuration());
+        this.orders = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -57,7 +51,7 @@ public final class UpgradeRequests {
      *     is unsuitable
      */
     public MajorUpgrade start(
-            String author,
+            Requester by,
             ClusterSpec spec,
             String primary,
             String other,
@@ -66,16 +60,25 @@ public final class UpgradeRequests {
             int to) {
         requireSeparateServers(spec, next);
         requireSeparateBackupPath(spec.backup(), next.backup());
-        return orders.submit(
+        MajorUpgrade request =
                 MajorUpgrade.request(
-                        RequestClient.newRequestId(),
-                        author,
+                        by.id(),
+                        by.author(),
                         orders.now(),
                         from,
                         to,
                         other,
                         chooseNewPrimary(spec, primary, next),
-                        primary));
+                        primary);
+        orders.submit(
+                orders.record(OperationType.UPGRADE_START, by, "from", from, "to", to),
+                by,
+                Key.majorUpgrade(orders.cluster()),
+                request,
+                known -> !known.hasEnded(),
+                _ ->
+                        "check it with pgbaton status, or end it with pgbaton major-upgrade cancel or finish");
+        return request;
     }
 
     /**
@@ -162,8 +165,14 @@ public final class UpgradeRequests {
      * @param agreed the names of the differences between the sides that the operator accepts
      * @throws RequestFailedException if the upgrade is not in a state that allows the switch
      */
-    public MajorUpgrade switchSides(String author, boolean back, List<String> agreed) {
+    public MajorUpgrade switchSides(Requester by, boolean back, List<String> agreed) {
         return change(
+                orders.record(
+                        back ? OperationType.UPGRADE_SWITCHBACK : OperationType.UPGRADE_SWITCHOVER,
+                        by,
+                        "agree",
+                        agreed),
+                by,
                 order -> {
                     if (order.moved() != back) {
                         throw new RequestFailedException(
@@ -176,7 +185,7 @@ public final class UpgradeRequests {
                         throw new RequestFailedException(
                                 "the inactive side cannot take over yet; see: pgbaton major-upgrade status");
                     }
-                    return order.withSwitchRequested(author, agreed);
+                    return order.withSwitchRequested(by.author(), agreed);
                 });
     }
 
@@ -186,8 +195,11 @@ public final class UpgradeRequests {
      * @param moved true if the new side must be active (finish), false if the old side must be
      *     (cancel)
      */
-    public MajorUpgrade removeInactiveSide(boolean moved) {
+    public MajorUpgrade removeInactiveSide(Requester by, boolean moved) {
         return change(
+                orders.record(
+                        moved ? OperationType.UPGRADE_FINISH : OperationType.UPGRADE_CANCEL, by),
+                by,
                 order -> {
                     if (order.moved() != moved) {
                         throw new RequestFailedException(
@@ -201,13 +213,22 @@ public final class UpgradeRequests {
                 });
     }
 
-    private MajorUpgrade change(UnaryOperator<MajorUpgrade> change) {
-        return orders.change(
-                found ->
-                        Optional.of(
-                                found.filter(order -> !order.hasEnded())
-                                        .map(change)
-                                        .orElseThrow(this::none)));
+    private MajorUpgrade change(
+            OperationRecord step, Requester by, UnaryOperator<MajorUpgrade> change) {
+        Key<MajorUpgrade> key = Key.majorUpgrade(orders.cluster());
+        // Retry on a conflict: the decider keeps writing its progress to the same key.
+        while (orders.log().find(by.id()).isEmpty()) {
+            Optional<Versioned<MajorUpgrade>> found = orders.store().get(key);
+            MajorUpgrade changed =
+                    found.map(Versioned::value)
+                            .filter(order -> !order.hasEnded())
+                            .map(change)
+                            .orElseThrow(this::none);
+            if (orders.log().submit(step, by, key, found, changed).isPresent()) {
+                return changed;
+            }
+        }
+        return newest().orElseThrow(this::none);
     }
 
     private RequestFailedException none() {
@@ -237,9 +258,7 @@ public final class UpgradeRequests {
             Consumer<MajorUpgrade> progress,
             LongConsumer sleep) {
         while (true) {
-            Optional<MajorUpgrade> now =
-                    RequestClient.look(orders.store(), Key.majorUpgrade(orders.cluster()))
-                            .map(Versioned::value);
+            Optional<MajorUpgrade> now = poll();
             if (now.isPresent()) {
                 MajorUpgrade order = now.get();
                 if (!order.id().equals(asked.id())) {
@@ -252,6 +271,15 @@ public final class UpgradeRequests {
                 progress.accept(order);
             }
             sleep.accept(LOOK_MILLIS);
+        }
+    }
+
+    /** Returns empty during an outage of etcd, which may be over at the next poll. */
+    private Optional<MajorUpgrade> poll() {
+        try {
+            return newest();
+        } catch (StoreUnavailable e) {
+            return Optional.empty();
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.pgbaton.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * A node's state in {@link ClusterStatus}. It is displayed and serialized as one phrase, such as
@@ -44,6 +47,17 @@ public record NodeCondition(Kind kind, String details) {
     /** Returns whether the state is of the given kind, and has no details. */
     boolean isExactly(Kind wanted) {
         return kind == wanted && details.isEmpty();
+    }
+
+    /** Parses the result of {@link #toString}. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static NodeCondition parse(String text) {
+        Kind kind =
+                Arrays.stream(Kind.values())
+                        .filter(known -> text.startsWith(known.label))
+                        .max(Comparator.comparingInt(known -> known.label.length()))
+                        .orElseThrow(() -> new IllegalArgumentException("unknown state: " + text));
+        return new NodeCondition(kind, text.substring(kind.label.length()));
     }
 
     @JsonValue

@@ -1,6 +1,9 @@
 package io.pgbaton.operations.status;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * A pool's state in {@link ClusterStatus}. It is displayed and serialized as one phrase, such as
@@ -33,6 +36,17 @@ public record PoolCondition(Kind kind, String details) {
     /** Returns whether the state is of the given kind, and has no details. */
     boolean isExactly(Kind wanted) {
         return kind == wanted && details.isEmpty();
+    }
+
+    /** Parses the result of {@link #toString}. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static PoolCondition parse(String text) {
+        Kind kind =
+                Arrays.stream(Kind.values())
+                        .filter(known -> text.startsWith(known.label))
+                        .max(Comparator.comparingInt(known -> known.label.length()))
+                        .orElseThrow(() -> new IllegalArgumentException("unknown state: " + text));
+        return new PoolCondition(kind, text.substring(kind.label.length()));
     }
 
     @JsonValue

@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
@@ -64,7 +65,7 @@ class ClusterFileTest {
         assertThat(admitted.adopted()).isTrue();
         assertThat(admitted.changes())
                 .containsExactly("~ nodes.pg3.host: 127.0.0.13 -> 127.0.0.14");
-        assertThat(admitted.store("bob", NOON)).isPresent();
+        assertThat(admitted.store(Requester.selfDeclared("bob", null), NOON)).isPresent();
         assertThat(store.get(Key.spec("orders")).orElseThrow().value())
                 .isEqualTo(new StoredSpec(moved, "bob", NOON));
     }
@@ -90,10 +91,11 @@ class ClusterFileTest {
     void shouldNotOverwriteAConcurrentlyStoredFile() {
         // Given
         Admitted ours = admitted(YAML.replace("127.0.0.13", "127.0.0.14"));
-        admitted(YAML.replace("127.0.0.13", "127.0.0.15")).store("bob", NOON);
+        admitted(YAML.replace("127.0.0.13", "127.0.0.15"))
+                .store(Requester.selfDeclared("bob", null), NOON);
 
         // When
-        boolean stored = ours.store("ann", NOON).isPresent();
+        boolean stored = ours.store(Requester.selfDeclared("ann", null), NOON).isPresent();
 
         // Then
         assertThat(stored).isFalse();

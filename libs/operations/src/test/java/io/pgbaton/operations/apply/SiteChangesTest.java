@@ -10,6 +10,7 @@ import io.pgbaton.cluster.spec.SiteText;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
@@ -27,7 +28,7 @@ class SiteChangesTest {
     void shouldAddASiteAndRecordWhichSiteIsLocal() {
         // Given
         adopted(ONE, 7, "pg2", "pg3");
-        ((Admitted) check(TWO, "a")).store("ann", NOON);
+        ((Admitted) check(TWO, "a")).store(Requester.selfDeclared("ann", null), NOON);
 
         // When
         Checked again = ClusterFile.read(TWO, "a test").check(store, null);

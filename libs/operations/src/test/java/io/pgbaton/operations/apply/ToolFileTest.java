@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +65,7 @@ class ToolFileTest {
         assertThat(admitted.changes())
                 .contains("+ nodes.pg4.host: 127.0.0.14")
                 .noneMatch(change -> change.contains("reclone"));
-        admitted.store("playbook", NOON);
+        admitted.store(Requester.selfDeclared("playbook", null), NOON);
         assertThat(inForce())
                 .contains("0 5 * * *", "Agreed with the shop's owners", "reclone: automatic");
     }
@@ -141,11 +142,13 @@ class ToolFileTest {
 
     private void person(String yaml) {
         Checked checked = ClusterFile.read(yaml, "a test").check(store, null);
-        assertThat(((Admitted) checked).store("ann", NOON)).isPresent();
+        assertThat(((Admitted) checked).store(Requester.selfDeclared("ann", null), NOON))
+                .isPresent();
     }
 
     private void apply(String yaml) {
-        assertThat(admitted(yaml).store("playbook", NOON)).isPresent();
+        assertThat(admitted(yaml).store(Requester.selfDeclared("playbook", null), NOON))
+                .isPresent();
     }
 
     private Admitted admitted(String yaml) {

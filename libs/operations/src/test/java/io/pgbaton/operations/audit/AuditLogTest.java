@@ -1,82 +1,141 @@
 package io.pgbaton.operations.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import io.pgbaton.cluster.domain.AuditEntry;
-import io.pgbaton.cluster.domain.AuditEntry.Result;
+import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.cluster.store.Store;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class AuditLogTest {
+
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final Key<RestartRequest> KEY = Key.restart("orders");
-    private final Store store = new MemoryStore();
+
+    private final MemoryStore store = new MemoryStore();
     private final AuditLog log = new AuditLog(store, "orders");
 
     @Test
     void shouldKeepAResultWhenADryRunReplacesTheRequest() {
         // Given
-        RestartRequest request = submit("a", false);
-        overwrite(request.ended(RestartRequest.State.REFUSED, "on hold"));
+        store.put(KEY, submit(false).ended(RestartRequest.State.REFUSED, "on hold"));
+
         // When
-        submit("b", true);
+        submit(true);
+
         // Then
-        assertThat(log.entries()).extracting(AuditEntry::result).containsExactly(Result.REFUSED);
+        assertThat(entries())
+                .extracting(OperationRecord::result, OperationRecord::detail)
+                .containsExactly(tuple(OperationResult.REFUSED, "on hold"));
     }
 
     @Test
     void shouldReportALostResultAsUnknown() {
         // Given
-        submit("a", false);
+        submit(false);
+
         // When
-        overwrite(RestartRequest.request("b", "bob", null, false, NOW));
+        store.put(KEY, RestartRequest.request("by an older command", "bob", null, false, NOW));
+
         // Then
-        assertThat(log.entries()).extracting(AuditEntry::result).containsExactly(Result.UNKNOWN);
+        assertThat(entries())
+                .extracting(OperationRecord::result)
+                .containsExactly(OperationResult.UNKNOWN);
     }
 
     @Test
-    void shouldAcceptARequestDespiteABrokenEntry() {
+    void shouldSkipABrokenEntry() {
         // Given
-        store.commit(
-                null,
-                List.of(
-                        Change.create(
-                                new Key<>(Key.auditPrefix("orders") + "x", String.class),
-                                "broken")));
+        store.put(new Key<>(AuditKeys.ENTRIES + "orders/x", String.class), "broken");
+
         // When
-        submit("a", false);
+        submit(false);
+
         // Then
-        assertThat(log.entries()).extracting(AuditEntry::result).containsExactly(Result.PENDING);
+        assertThat(entries())
+                .extracting(OperationRecord::result)
+                .containsExactly(OperationResult.PENDING);
     }
 
-    @Test
-    void shouldKeepOnlyTheNewestEntries() {
+    @ParameterizedTest
+    @EnumSource(names = {"UNCHANGED", "REFUSED"})
+    void shouldNotLetARepeatedApplyDisplaceOtherEntries(OperationResult repeated) {
         // Given
-        for (int i = 0; i < AuditLog.RETAINED; i++) {
-            AuditEntry old =
-                    AuditEntry.succeeded(NOW.minusSeconds(i + 1L), "hold", "ann", null, "");
-            store.commit(null, List.of(Change.create(Key.audit("orders", old.id()), old)));
+        add(AuditLog.RETAINED + 2, NOW, OperationResult.SUCCEEDED);
+        add(AuditLog.RETAINED_WITHOUT_CHANGE + 2, NOW.plus(Duration.ofDays(1)), repeated);
+
+        // When
+        log.trim();
+
+        // Then
+        assertThat(entries())
+                .hasSize(AuditLog.RETAINED + AuditLog.RETAINED_WITHOUT_CHANGE)
+                .first()
+                .extracting(OperationRecord::time)
+                .isEqualTo(NOW.plusSeconds(2));
+        assertThat(store.list(AuditKeys.QUEUE).entries()).hasSameSizeAs(entries());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UPGRADE_START, BUILDING, PENDING",
+        "UPGRADE_START, FOLLOWING, SUCCEEDED",
+        "UPGRADE_START, OVER, CANCELED",
+        "UPGRADE_SWITCHOVER, ASKED, PENDING",
+        "UPGRADE_SWITCHOVER, FOLLOWING, FAILED",
+        "UPGRADE_SWITCHBACK, EXCHANGED, SUCCEEDED",
+        "UPGRADE_CANCEL, REMOVING, PENDING",
+        "UPGRADE_CANCEL, OVER, SUCCEEDED"
+    })
+    void shouldDeriveTheResultOfAnUpgradeStepWhileTheOldVersionIsActive(
+            OperationType step, MajorUpgrade.State state, OperationResult expected) {
+        MajorUpgrade upgrade =
+                MajorUpgrade.request("u", "ann", NOW, 17, 18, "file", "pg2-18", "pg1")
+                        .withState(state, null);
+        assertThat(
+                        RequestResults.update(
+                                        OperationRecord.of(
+                                                step, Requester.selfDeclared("ann", null), NOW, ""),
+                                        upgrade)
+                                .result())
+                .isEqualTo(expected);
+    }
+
+    private List<OperationRecord> entries() {
+        return log.list(Instant.EPOCH, Integer.MAX_VALUE);
+    }
+
+    private void add(int count, Instant first, OperationResult result) {
+        for (int i = 0; i < count; i++) {
+            Requester by = Requester.selfDeclared("ann", null);
+            log.commit(
+                    OperationRecord.of(OperationType.APPLY, by, first.plusSeconds(i), "")
+                            .withResult(result, null),
+                    by,
+                    List.of());
         }
-        // When
-        submit("a", false);
-        // Then
-        assertThat(log.entries()).hasSize(AuditLog.RETAINED);
-        assertThat(log.entries().getLast().id()).isEqualTo("a");
     }
 
-    private RestartRequest submit(String id, boolean dryRun) {
-        RestartRequest request = RestartRequest.request(id, "ann", null, dryRun, NOW);
-        assertThat(log.submit(KEY, store.get(KEY), request)).isTrue();
+    private RestartRequest submit(boolean dryRun) {
+        Requester by = Requester.selfDeclared("ann", null);
+        RestartRequest request = RestartRequest.request(by.id(), "ann", null, dryRun, NOW);
+        assertThat(
+                        log.submit(
+                                OperationRecord.of(OperationType.RESTART, by, NOW, "")
+                                        .asDryRun(dryRun),
+                                by,
+                                KEY,
+                                store.get(KEY),
+                                request))
+                .isPresent();
         return request;
-    }
-
-    private void overwrite(RestartRequest request) {
-        store.commit(null, List.of(Change.put(KEY, store.get(KEY), request)));
     }
 }

@@ -221,6 +221,7 @@ class MeasurementTest {
                 "ann",
                 null,
                 null,
+                null,
                 new Measurement.Listener() {
                     @Override
                     public void onWritersStarted(String table, String primary) {

@@ -18,6 +18,9 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.operations.audit.AuditKeys;
+import io.pgbaton.operations.audit.AuditLog;
+import io.pgbaton.operations.audit.OperationRecord;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -157,8 +160,12 @@ class ClusterRemovalTest {
         removal(() -> {}).remove("ann", "test");
 
         // Then
+        assertThat(new AuditLog(store, ORDERS).list(NOW, 10))
+                .extracting(OperationRecord::type)
+                .containsExactly("cluster-remove");
         assertThat(store.list(Key.ROOT).entries())
                 .extracting(Store.RawEntry::path)
+                .filteredOn(path -> !path.startsWith(AuditKeys.QUEUE))
                 .containsExactly(Key.fleet().path(), Key.pool("orders2", "rw").path());
         assertThat(store.value(Key.fleet())).isEqualTo(new FleetLedger(List.of(other)));
     }

@@ -3,7 +3,6 @@ package io.pgbaton.operations.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.backup.BackupException;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.BackupRun.State;
 import io.pgbaton.cluster.domain.RunKind;
@@ -15,10 +14,12 @@ import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
+import io.pgbaton.operations.audit.OperationRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests requesting a backup and waiting for it, as a service would. */
@@ -30,44 +31,54 @@ class BackupRunsTest {
     private final MemoryStore store = new MemoryStore();
     private final BackupRun asked = BackupRun.request("1", "ann", NOON);
     private Instant now = NOON;
-    private final BackupRuns runs = new BackupRuns(store, "orders", RunKind.BACKUP, () -> now);
+    private final EtcdOperations operations = new EtcdOperations(store, "orders", () -> now);
+
+    @BeforeEach
+    void declarePgBackRest() {
+        declare("{ engine: pgbackrest, repository: /etc/pgbackrest.conf }");
+    }
+
+    private OperationRecord submit(boolean incremental) {
+        return operations.submit(new OperationRequest.TakeBackup(null, incremental), "ann");
+    }
 
     @Test
     void shouldWaitForARunThatIsRetried() {
         // Given
-        store.put(KEY, asked.withNextAttempt(NOON).awaitingRetry(NOON, "no space"));
+        OperationRecord submitted = submit(false);
+        BackupRun run = submitted.request(BackupRun.class);
+        store.put(KEY, run.withNextAttempt(NOON).awaitingRetry(NOON, "no space"));
         Instant evening = NOON.plus(Duration.ofHours(6));
         List<String> told = new ArrayList<>();
-
-        // When
-        BackupRun ended =
-                runs.await(
-                        asked,
-                        told::add,
+        OperationWait wait =
+                new OperationWait(
+                        operations,
+                        () -> now,
                         millis -> {
                             if (now.equals(evening)) {
-                                store.put(KEY, asked.withNextAttempt(now).done(now, "b1", null));
+                                store.put(KEY, run.withNextAttempt(now).done(now, "b1", null));
                             }
                             now = evening;
                         });
 
+        // When
+        BackupRun ended =
+                wait.await(submitted, running -> told.add(String.valueOf(running.detail())))
+                        .request(BackupRun.class);
+
         // Then
         assertThat(ended.state()).isEqualTo(State.DONE);
-        assertThat(told).containsExactly("no space");
+        assertThat(told).containsOnly("no space");
     }
 
     @Test
     void shouldCancelARunThatNoSchedulerStarts() {
         // Given
-        store.put(KEY, asked);
+        OperationWait wait =
+                new OperationWait(operations, () -> now, millis -> now = now.plusSeconds(15));
 
         // When, Then
-        assertThatThrownBy(
-                        () ->
-                                runs.await(
-                                        asked,
-                                        doing -> {},
-                                        millis -> now = now.plus(Duration.ofSeconds(15))))
+        assertThatThrownBy(() -> wait.await(submit(false), running -> {}))
                 .isInstanceOf(RequestFailedException.class)
                 .hasMessage(
                         "the backup of orders did not start within 20 s: no backup-scheduler"
@@ -77,11 +88,8 @@ class BackupRunsTest {
 
     @Test
     void shouldRequestAnIncrementalBackupIfTheToolSupportsIt() {
-        // Given
-        declare("{ engine: pgbackrest, repository: /etc/pgbackrest.conf }");
-
         // When
-        BackupRun run = runs.submit("ann", true);
+        BackupRun run = submit(true).request(BackupRun.class);
 
         // Then
         assertThat(run.incremental()).isTrue();
@@ -91,8 +99,8 @@ class BackupRunsTest {
         declare("{ engine: wal-g, repository: /etc/wal-g.json }");
 
         // Then
-        assertThatThrownBy(() -> runs.submit("ann", true))
-                .isInstanceOf(BackupException.class)
+        assertThatThrownBy(() -> submit(true))
+                .isInstanceOf(RequestFailedException.class)
                 .hasMessageContaining("omit --incremental");
     }
 

@@ -13,6 +13,7 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.audit.Requester;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,7 +36,8 @@ class UpgradeRequestsTest {
     private MajorUpgrade started() {
         String next = new UpgradeClusterFile(17, 18).file(FILE);
         ClusterSpec spec = ClusterSpecReader.readStored(FILE);
-        return upgrades.start("ann", spec, "pg1", next, ClusterSpecReader.readStored(next), 17, 18);
+        return upgrades.start(
+                by("ann"), spec, "pg1", next, ClusterSpecReader.readStored(next), 17, 18);
     }
 
     private void write(MajorUpgrade order) {
@@ -65,7 +67,7 @@ class UpgradeRequestsTest {
         assertThatThrownBy(
                         () ->
                                 upgrades.start(
-                                        "ann",
+                                        by("ann"),
                                         spec,
                                         "pg1",
                                         next,
@@ -89,7 +91,7 @@ class UpgradeRequestsTest {
         assertThatThrownBy(
                         () ->
                                 upgrades.start(
-                                        "ann",
+                                        by("ann"),
                                         ClusterSpecReader.readStored(file),
                                         "pg1",
                                         next,
@@ -108,7 +110,7 @@ class UpgradeRequestsTest {
         write(started().withState(state, null));
 
         // When, Then
-        assertThatThrownBy(() -> upgrades.switchSides("bob", false, List.of()))
+        assertThatThrownBy(() -> upgrades.switchSides(by("bob"), false, List.of()))
                 .isInstanceOf(RequestFailedException.class)
                 .hasMessageContaining("cannot take over yet");
         assertThat(store.get(KEY).orElseThrow().value().state()).isEqualTo(state);
@@ -120,10 +122,11 @@ class UpgradeRequestsTest {
         write(started().withState(State.FOLLOWING, null));
 
         // When, Then
-        assertThatThrownBy(() -> upgrades.switchSides("bob", true, List.of()))
+        assertThatThrownBy(() -> upgrades.switchSides(by("bob"), true, List.of()))
                 .hasMessage("orders is already running on PostgreSQL 17");
-        assertThatThrownBy(() -> upgrades.removeInactiveSide(true)).hasMessageContaining("cancel");
-        assertThat(upgrades.switchSides("bob", false, List.of()))
+        assertThatThrownBy(() -> upgrades.removeInactiveSide(by("bob"), true))
+                .hasMessageContaining("cancel");
+        assertThat(upgrades.switchSides(by("bob"), false, List.of()))
                 .extracting(MajorUpgrade::author, MajorUpgrade::state)
                 .containsExactly("bob", State.ASKED);
     }
@@ -137,7 +140,7 @@ class UpgradeRequestsTest {
         store.afterReads(1, () -> store.put(KEY, order.withState(State.FOLLOWING, "catches up")));
 
         // When
-        MajorUpgrade asked = upgrades.switchSides("bob", false, List.of());
+        MajorUpgrade asked = upgrades.switchSides(by("bob"), false, List.of());
 
         // Then
         assertThat(store.value(KEY)).isEqualTo(asked);
@@ -146,7 +149,11 @@ class UpgradeRequestsTest {
 
     @Test
     void shouldReportThatNoUpgradeIsInProgress() {
-        assertThatThrownBy(() -> upgrades.removeInactiveSide(false))
+        assertThatThrownBy(() -> upgrades.removeInactiveSide(by("bob"), false))
                 .hasMessageContaining("start one with: pgbaton major-upgrade start");
+    }
+
+    private static Requester by(String author) {
+        return Requester.selfDeclared(author, null);
     }
 }
