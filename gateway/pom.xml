@@ -9,7 +9,7 @@
     <version>${revision}</version>
   </parent>
   <artifactId>pgbaton-gateway</artifactId>
-  <description>Service: API, console, event subscription and alert webhooks; it only reads</description>
+  <description>Service: API, console, event subscription and alert webhooks</description>
 
   <properties>
     <test.logging>-Djava.util.logging.manager=org.jboss.logmanager.LogManager</test.logging>
@@ -52,6 +52,10 @@
       <artifactId>quarkus-smallrye-openapi</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-oidc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>
       <version>${standardwebhooks.version}</version>
@@ -90,6 +94,11 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rest-assured</groupId>
+      <artifactId>rest-assured</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.pgbaton.gateway;
 
 import io.pgbaton.cluster.access.EtcdSettings;
+import io.pgbaton.gateway.access.OidcSettings;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.util.List;
@@ -35,4 +36,13 @@ public interface GatewayConfig {
         @WithDefault("http://127.0.0.1:2379")
         List<String> endpoints();
     }
+
+    /**
+     * Returns whether a proxy terminates HTTPS, so that operations are accepted over plain HTTP.
+     */
+    @WithDefault("false")
+    boolean behindTlsProxy();
+
+    /** Returns the settings for single sign-on. */
+    OidcSettings oidc();
 }

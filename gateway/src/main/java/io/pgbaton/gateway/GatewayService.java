@@ -2,17 +2,16 @@ package io.pgbaton.gateway;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.connect.etcd.EtcdStore;
+import io.pgbaton.gateway.access.Login;
 import io.pgbaton.gateway.events.TopicReader;
-import io.pgbaton.gateway.http.Problem;
 import io.pgbaton.gateway.page.Page;
 import io.pgbaton.gateway.page.PageFeed;
 import io.pgbaton.gateway.page.Receivers;
+import io.pgbaton.gateway.problem.Problem;
 import io.pgbaton.gateway.status.ClusterMetrics;
 import io.pgbaton.gateway.status.LagHistory;
 import io.pgbaton.gateway.status.StatusBoard;
@@ -23,6 +22,7 @@ import io.pgbaton.gateway.webhook.SenderElection;
 import io.pgbaton.http.HttpConfig;
 import io.pgbaton.operations.eventtext.RepeatedReports;
 import io.pgbaton.operations.receivers.ReceiverKeys;
+import io.pgbaton.operations.requests.EtcdOperations;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
 import io.quarkus.runtime.ShutdownEvent;
@@ -36,6 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +61,10 @@ public class GatewayService {
     private final HttpConfig own;
     private final TopicReader events;
     private final MeterRegistry meters;
+    private final Store store;
+    private final InstantSource clock;
     private final String host;
     private final int port;
-    private @Nullable Store store;
     private @Nullable EtcdMirror mirror;
     private @Nullable StatusBoard board;
     private @Nullable LagHistory lag;
@@ -77,6 +79,8 @@ public class GatewayService {
             HttpConfig own,
             TopicReader events,
             MeterRegistry meters,
+            Store store,
+            InstantSource clock,
             @ConfigProperty(name = "quarkus.http.host") String host,
             @ConfigProperty(name = "quarkus.http.port") int port) {
         this.host = host;
@@ -85,38 +89,29 @@ public class GatewayService {
         this.own = own;
         this.events = events;
         this.meters = meters;
+        this.store = store;
+        this.clock = clock;
     }
 
     void start(@Observes StartupEvent event) {
-        Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
-        EtcdMirror mirrored = new EtcdMirror(opened);
+        EtcdMirror mirrored = new EtcdMirror(store);
         PageFeed feed = new PageFeed(this::compose);
         HttpPost post =
-                new HttpPost(
-                        InstantSource.system(),
-                        ANSWER_TIMEOUT,
-                        System.getenv(),
-                        config.page().orElse(null));
+                new HttpPost(clock, ANSWER_TIMEOUT, System.getenv(), config.page().orElse(null));
         SenderElection sender =
                 new SenderElection(
-                        opened,
-                        mirrored,
-                        post,
-                        InstantSource.system(),
-                        config.instance(),
-                        host + ":" + port);
+                        store, mirrored, post, clock, config.instance(), host + ":" + port);
         mirrored.onChange(Key.ROOT, feed::signalChange);
         mirrored.onChange(Key.alertsPrefix(), sender::signalChange);
         mirrored.onChange(ReceiverKeys.declaredPrefix(), sender::signalChange);
         mirrored.onChange(ReceiverKeys.testNotificationsPrefix(), sender::signalChange);
-        EtcdOutageAlerts alarm = new EtcdOutageAlerts(mirrored, post, InstantSource.system());
+        EtcdOutageAlerts alarm = new EtcdOutageAlerts(mirrored, post, clock);
         alertSender = sender;
         storeAlarm = alarm;
         http = post;
-        store = opened;
         mirror = mirrored;
         MonitorClient monitors = new MonitorClient(HttpAccess.of(own));
-        StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, InstantSource.system());
+        StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, clock);
         LagHistory history = new LagHistory(statuses::statuses);
         ClusterMetrics measures =
                 new ClusterMetrics(
@@ -159,6 +154,44 @@ public class GatewayService {
     /** Returns the feed of page updates that browsers subscribe to. */
     public PageFeed page() {
         return Objects.requireNonNull(page);
+    }
+
+    /** Returns a read-only view of the etcd keys in memory. */
+    public Store mirrored() {
+        return Objects.requireNonNull(mirror).view();
+    }
+
+    /** Returns a client for a cluster's operations, which reads and writes etcd itself. */
+    public EtcdOperations operations(String cluster) {
+        return new EtcdOperations(store, cluster, clock);
+    }
+
+    /**
+     * Checks that a cluster is declared.
+     *
+     * @throws Problem with status 404 if it is not
+     */
+    public void requireCluster(String name, Login login) {
+        requireLoaded();
+        if (!board().clusters().contains(name)) {
+            throw unknownCluster(name, login);
+        }
+    }
+
+    /**
+     * Returns the error for a cluster that is not declared, with the clusters that the login may
+     * see.
+     */
+    public Problem unknownCluster(String name, Login login) {
+        return new Problem(
+                404,
+                "no such cluster",
+                "cluster %s is not declared in etcd; known clusters: %s"
+                        .formatted(
+                                name,
+                                board().clusters().stream()
+                                        .filter(login::sees)
+                                        .collect(Collectors.joining(", "))));
     }
 
     /** Returns whether etcd has been read at least once. */

@@ -1,5 +1,6 @@
 package io.pgbaton.gateway;
 
+import io.pgbaton.gateway.http.LoginResource;
 import io.pgbaton.gateway.page.Page;
 import io.pgbaton.operations.status.Headline;
 import io.quarkus.runtime.annotations.RegisterForReflection;
@@ -15,9 +16,9 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
             Page.Recovery.class,
             Page.ReceiverLine.class,
             Page.Line.class,
-            Headline.class
-        },
-        classNames = "io.pgbaton.gateway.http.ProblemAnswer$Body")
+            Headline.class,
+            LoginResource.CurrentLogin.class
+        })
 final class NativeReflection {
     private NativeReflection() {}
 }

@@ -239,7 +239,10 @@ class ArchitectureTest {
                     .dependOnClassesThat()
                     .resideInAPackage("io.quarkus..");
 
-    /** Only the gateway's webhook and store packages may write to etcd; the rest is read-only. */
+    /**
+     * Only the gateway's webhook and store packages write to etcd themselves; operations use the
+     * library's requests.
+     */
     @ArchTest
     static final ArchRule shouldWriteFromTheGatewayInTwoPlaces =
             noClasses()

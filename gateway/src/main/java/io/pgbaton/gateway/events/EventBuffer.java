@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class EventBuffer {
     private final InstantSource clock;
     private ReadPosition read = ReadPosition.START;
     private ReadPosition forgotten = ReadPosition.START;
+    private Instant newestForgotten = Instant.MIN;
     private long count;
 
     /**
@@ -66,6 +68,8 @@ public final class EventBuffer {
             if (oldest != null) {
                 known.remove(deduplicationKey(oldest));
                 forgotten = forgotten.with(oldest.topicPartition(), oldest.offset() + 1);
+                newestForgotten =
+                        Collections.max(List.of(newestForgotten, oldest.envelope().time()));
             }
         }
         notifyAll();
@@ -98,6 +102,35 @@ public final class EventBuffer {
                 .sorted(Comparator.comparing(Envelope::time).reversed())
                 .limit(most)
                 .toList();
+    }
+
+    /**
+     * The result of {@link #read}.
+     *
+     * @param next the position after all buffered events
+     * @param incomplete whether matching events may have been evicted
+     */
+    public record Batch(List<Envelope> events, ReadPosition next, boolean incomplete) {}
+
+    /**
+     * Returns the events since a time, oldest first.
+     *
+     * @param after the position up to which events are skipped; null to skip none
+     */
+    public synchronized Batch read(@Nullable ReadPosition after, Instant since) {
+        ReadPosition from = after == null ? ReadPosition.START : after;
+        boolean evicted =
+                forgotten.next().entrySet().stream()
+                        .anyMatch(gone -> gone.getValue() > from.of(gone.getKey()));
+        return new Batch(
+                all.values().stream()
+                        .filter(event -> event.offset() >= from.of(event.topicPartition()))
+                        .map(ReceivedEvent::envelope)
+                        .filter(event -> !event.time().isBefore(since))
+                        .sorted(Comparator.comparing(Envelope::time))
+                        .toList(),
+                read,
+                evicted && !newestForgotten.isBefore(since));
     }
 
     /** Starts a subscription to the events that arrive from now on. */

@@ -1,7 +1,10 @@
 package io.pgbaton.gateway.http;
 
 import io.pgbaton.gateway.GatewayService;
+import io.pgbaton.gateway.access.Login;
+import io.pgbaton.operations.access.AccessRole;
 import io.pgbaton.operations.status.ClusterStatus;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -19,16 +22,22 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class ClustersResource {
 
     private final GatewayService service;
+    private final RoutingContext http;
 
-    ClustersResource(GatewayService service) {
+    ClustersResource(GatewayService service, RoutingContext http) {
+        this.http = http;
         this.service = service;
     }
 
     @GET
-    @Operation(summary = "List all clusters, in the format of pgbaton status --json")
+    @Operation(
+            summary =
+                    "List the clusters that the caller may see, in the format of pgbaton status --json")
     public List<ClusterStatus> clusters() {
         service.requireLoaded();
-        return service.board().statuses();
+        return service.board().statuses().stream()
+                .filter(status -> Login.of(http).sees(status.cluster()))
+                .toList();
     }
 
     @GET
@@ -38,15 +47,9 @@ public class ClustersResource {
     @APIResponse(responseCode = "404", description = "There is no cluster of that name")
     @APIResponse(responseCode = "503", description = "The gateway has not read etcd yet")
     public ClusterStatus cluster(@PathParam("name") String name) {
+        Login login = Login.of(http);
+        login.require(AccessRole.VIEWER, name);
         service.requireLoaded();
-        return service.board()
-                .status(name)
-                .orElseThrow(
-                        () ->
-                                new Problem(
-                                        404,
-                                        "no such cluster",
-                                        "Known clusters: "
-                                                + String.join(", ", service.board().clusters())));
+        return service.board().status(name).orElseThrow(() -> service.unknownCluster(name, login));
     }
 }

@@ -10,7 +10,8 @@ import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The server-sent event stream of one subscriber. The next event is taken from the buffer only
@@ -22,13 +23,24 @@ final class EventStream {
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
 
     private final EventBuffer.Reading reading;
-    private final @Nullable String cluster;
+    private final Predicate<Envelope> selected;
+    private final BooleanSupplier authorized;
     private final Sse sse;
     private final Semaphore wanted = new Semaphore(0);
 
-    EventStream(EventBuffer.Reading reading, @Nullable String cluster, Sse sse) {
+    /**
+     * Creates a stream of the selected events.
+     *
+     * @param authorized tested before each message; the stream ends when it is false
+     */
+    EventStream(
+            EventBuffer.Reading reading,
+            Predicate<Envelope> selected,
+            BooleanSupplier authorized,
+            Sse sse) {
         this.reading = reading;
-        this.cluster = cluster;
+        this.selected = selected;
+        this.authorized = authorized;
         this.sse = sse;
     }
 
@@ -50,7 +62,12 @@ final class EventStream {
             follower.emit(alive("stream started"));
             while (!follower.isCancelled()) {
                 await(follower);
-                follower.emit(next());
+                OutboundSseEvent event = next();
+                if (!authorized.getAsBoolean()) {
+                    follower.complete();
+                    return;
+                }
+                follower.emit(event);
             }
         } catch (InterruptedException e) {
             follower.complete();
@@ -79,7 +96,7 @@ final class EventStream {
             if (event == null) {
                 return alive("keep-alive");
             }
-            if (cluster == null || cluster.equals(event.data().cluster())) {
+            if (selected.test(event)) {
                 return sse.newEventBuilder()
                         .id(reading.position().toString())
                         .data(CloudEventLine.of(event))

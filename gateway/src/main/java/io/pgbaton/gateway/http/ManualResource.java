@@ -1,6 +1,7 @@
 package io.pgbaton.gateway.http;
 
 import io.pgbaton.gateway.page.Manual;
+import io.pgbaton.gateway.problem.Problem;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;

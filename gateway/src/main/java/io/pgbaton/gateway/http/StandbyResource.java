@@ -1,7 +1,9 @@
 package io.pgbaton.gateway.http;
 
 import io.pgbaton.gateway.GatewayService;
+import io.pgbaton.gateway.problem.Problem;
 import io.pgbaton.operations.status.ClusterStatus;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -25,8 +27,8 @@ public class StandbyResource {
 
     private final ClustersResource clusters;
 
-    StandbyResource(GatewayService service) {
-        this.clusters = new ClustersResource(service);
+    StandbyResource(GatewayService service, RoutingContext http) {
+        this.clusters = new ClustersResource(service, http);
     }
 
     @GET

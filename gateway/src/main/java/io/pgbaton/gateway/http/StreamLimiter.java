@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.http;
 
+import io.pgbaton.gateway.problem.Problem;
 import io.smallrye.mutiny.Multi;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.concurrent.Semaphore;

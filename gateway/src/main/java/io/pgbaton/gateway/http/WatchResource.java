@@ -1,7 +1,10 @@
 package io.pgbaton.gateway.http;
 
+import io.pgbaton.cluster.store.Json;
 import io.pgbaton.gateway.GatewayService;
+import io.pgbaton.gateway.access.Login;
 import io.smallrye.mutiny.Multi;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -42,8 +45,19 @@ public class WatchResource {
             responseCode = "200",
             description = "Server-sent events",
             content = @Content(schema = @Schema(type = SchemaType.STRING)))
-    public Multi<OutboundSseEvent> watch(@Context Sse sse) {
+    public Multi<OutboundSseEvent> watch(@Context Sse sse, @Context RoutingContext http) {
+        Login login = Login.of(http);
         return followers.admit(
-                service.page().subscribe().map(page -> sse.newEventBuilder().data(page).build()));
+                service.page()
+                        .subscribe()
+                        .select()
+                        .first(_ -> login.valid().getAsBoolean())
+                        .map(
+                                update ->
+                                        login.seesAll()
+                                                ? update.json()
+                                                : Json.write(
+                                                        update.page().restrictedTo(login::sees)))
+                        .map(json -> sse.newEventBuilder().data(json).build()));
     }
 }

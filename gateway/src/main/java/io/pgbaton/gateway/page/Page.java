@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,18 @@ public record Page(
         List<Card> clusters,
         List<ReceiverLine> receivers,
         List<Line> events) {
+
+    /** Returns a copy with only the data of the selected clusters, and without the receivers. */
+    public Page restrictedTo(Predicate<String> visible) {
+        return new Page(
+                at,
+                gateway,
+                etcd,
+                kafka,
+                clusters.stream().filter(card -> visible.test(card.status().cluster())).toList(),
+                List.of(),
+                events.stream().filter(line -> visible.test(line.cluster())).toList());
+    }
 
     /**
      * The section of the page for one cluster.

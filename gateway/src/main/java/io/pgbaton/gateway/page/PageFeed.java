@@ -31,7 +31,7 @@ public final class PageFeed {
     private static final Duration LEAST = Duration.ofMillis(250);
 
     private final Supplier<Page> pages;
-    private final Set<MultiEmitter<? super String>> browsers = ConcurrentHashMap.newKeySet();
+    private final Set<MultiEmitter<? super Update>> browsers = ConcurrentHashMap.newKeySet();
     private final Semaphore changed = new Semaphore(0);
     private boolean running;
 
@@ -46,12 +46,15 @@ public final class PageFeed {
         }
     }
 
-    /** Returns an endless stream of the page's data as JSON. */
-    public Multi<String> subscribe() {
-        return Multi.createFrom().<String>emitter(this::join, BackPressureStrategy.LATEST);
+    /** One version of the page's data, with its JSON for the users who may see all of it. */
+    public record Update(Page page, String json) {}
+
+    /** Returns an endless stream of the page's data. */
+    public Multi<Update> subscribe() {
+        return Multi.createFrom().<Update>emitter(this::join, BackPressureStrategy.LATEST);
     }
 
-    private synchronized void join(MultiEmitter<? super String> browser) {
+    private synchronized void join(MultiEmitter<? super Update> browser) {
         browsers.add(browser);
         browser.onTermination(() -> browsers.remove(browser));
         changed.release();
@@ -65,8 +68,9 @@ public final class PageFeed {
         while (watched()) {
             changed.drainPermits();
             try {
-                String page = Json.write(pages.get());
-                browsers.forEach(browser -> browser.emit(page));
+                Page page = pages.get();
+                Update update = new Update(page, Json.write(page));
+                browsers.forEach(browser -> browser.emit(update));
             } catch (RuntimeException e) {
                 LOG.error("cannot build the web page's data", e);
             }

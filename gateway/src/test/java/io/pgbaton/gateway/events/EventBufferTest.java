@@ -147,6 +147,26 @@ class EventBufferTest {
     }
 
     @Test
+    void shouldListEventsOnceAndReportEvictedOnesOnlyIfTheyWereRequested() {
+        // Given
+        for (int i = 0; i < 5; i++) {
+            memory.add(alert(i, "e" + i));
+        }
+
+        // When
+        EventBuffer.Batch recent = memory.read(null, NOON.plusSeconds(3));
+        memory.add(pool(0, "late"));
+        EventBuffer.Batch next = memory.read(recent.next(), Instant.MIN);
+
+        // Then
+        assertThat(recent.events()).extracting(Envelope::id).containsExactly("e3", "e4");
+        assertThat(next.events()).extracting(Envelope::id).containsExactly("late");
+        assertThat(List.of(recent, next, memory.read(null, NOON)))
+                .extracting(EventBuffer.Batch::incomplete)
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void shouldRefuseAPositionOfAnotherStream() {
         assertThatThrownBy(() -> ReadPosition.parse("42"))
                 .isInstanceOf(IllegalArgumentException.class);

@@ -1,0 +1,5 @@
+/** Identifies the user of each request, and checks their role (docs/access.md). */
+@NullMarked
+package io.pgbaton.gateway.access;
+
+import org.jspecify.annotations.NullMarked;
