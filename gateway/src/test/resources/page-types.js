@@ -39,7 +39,7 @@ var Topology;
 /** @typedef {{kind: string, author: string, reason: string, until: (string|undefined)}} */
 var Hold;
 
-/** @typedef {{author: string, to: (string|undefined), notBefore: (string|undefined)}} */
+/** @typedef {{author: string, dryRun: boolean, to: (string|undefined), notBefore: (string|undefined)}} */
 var Order;
 
 /** @typedef {{text: string}} */
@@ -75,3 +75,37 @@ var EventLine;
  *     events: !Array<!EventLine>}}
  */
 var Page;
+
+/** @typedef {{name: string, authentication: string, roles: !Object<string, string>}} */
+var Login;
+
+/**
+ * @typedef {{from: string, to: (string|undefined), checks: !Array<{name: string, passed: boolean, detail: string}>,
+ *     nodes: (!Array<{node: string, role: string, seen: string, end: (string|undefined)}>|undefined),
+ *     seenBytes: (number|undefined), mostBytes: (number|undefined)}}
+ */
+var Preflight;
+
+/** @typedef {{epoch: (number|undefined), report: !Preflight}} */
+var Promotion;
+
+/** @typedef {{stops: !Array<{node: string, step: string, moves: boolean, inPlace: boolean, pending: !Array<string>}>}} */
+var RollingRestart;
+
+/**
+ * @typedef {{id: string, time: string, type: string, dryRun: boolean, author: string, authentication: string, reason: (string|undefined),
+ *     summary: string, result: string, detail: (string|undefined),
+ *     details: {switchover: (!Promotion|undefined), failover: (!Promotion|undefined), restart: (!RollingRestart|undefined)},
+ *     progress: ({serviceRunning: boolean, recovery: {epoch: number, steps: !Array<!Step>}, refusal: {epoch: number, reason: string}}|undefined)}}
+ */
+var Operation;
+
+/**
+ * @typedef {{label: string, path: string, role: string, text: string, dangerous: (boolean|undefined), offered: function(!Status): boolean,
+ *     fields: (function(!Status): !Array<!Element>|undefined), fixed: (function(!Status): !Object|undefined),
+ *     accept: (function(!Operation, !Object, !Status): !Object|undefined)}}
+ */
+var Action;
+
+/** @typedef {{cluster: string, id: string, title: string}} */
+var Followed;

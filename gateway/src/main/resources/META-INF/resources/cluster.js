@@ -1,5 +1,6 @@
 /** Renders the section of the page for one cluster. */
 
+import {buttons} from './actions.js';
 import {element, having} from './dom.js';
 import {map} from './map.js';
 import {ago, clock, day} from './units.js';
@@ -34,6 +35,7 @@ export function cluster(card) {
     map(status, card.lag),
     otherSite(status),
     facts(status),
+    buttons(status),
   );
 }
 
@@ -63,7 +65,7 @@ function remarks(status) {
   const {hold, switchover, failover, restart, majorUpgrade, refusal} = status;
   if (hold) {
     lines.push('Automatic failovers were put on hold by ' + hold.author + (hold.until ? ' until ' + day(hold.until) : ' until released')
-      + ': ' + hold.reason + (hold.kind === 'AFTER_FAILOVER' ? '' : '; to end the hold, run pgbaton release'));
+      + ': ' + hold.reason + (hold.kind === 'AFTER_FAILOVER' ? '' : '; release the hold to end it'));
   }
   if (switchover) {
     lines.push('Switchover' + (switchover.to ? ' to ' + switchover.to : '') + ' requested by ' + switchover.author

@@ -1,7 +1,9 @@
 /** Subscribes to the gateway's updates and renders the page. */
 
 import {cluster, sign} from './cluster.js';
+import {prepare, resume, showAuditLog} from './dialog.js';
 import {become, element, having} from './dom.js';
+import {refreshLogin, seesAll} from './login.js';
 import {ago, clock, day} from './units.js';
 
 /** The time without an update after which the connection counts as lost. The gateway sends one every two seconds. */
@@ -27,6 +29,8 @@ function follow() {
   }
   heardAt = Date.now();
   source = new EventSource('api/v1/watch');
+  source.addEventListener('open', refreshLogin);
+  source.addEventListener('error', refreshLogin);
   source.onmessage = (message) => {
     heardAt = Date.now();
     shown = /** @type {!Page} */ (JSON.parse(message.data));
@@ -39,7 +43,8 @@ function follow() {
 function show(now) {
   const fresh = element('main', outages(now),
     now.clusters.length === 0 && now.etcd
-      ? element('p.empty', 'No cluster is declared yet. To add one, run: pgbaton apply -f cluster.yaml') : null,
+      ? element('p.empty', seesAll() ? 'No cluster is declared yet. To add one, run: pgbaton apply -f cluster.yaml'
+        : 'Your login has no role for any cluster.') : null,
     now.clusters.map(cluster), receivers(now), events(now));
   fresh.id = 'page';
   become(page, fresh);
@@ -105,6 +110,16 @@ function tellConnection() {
   }
 }
 
+page.addEventListener('click', (event) => {
+  const button = /** @type {!Element} */ (event.target);
+  const action = button.getAttribute('data-action');
+  const card = shown?.clusters.find((one) => one.status.cluster === button.getAttribute('data-cluster'));
+  if (card && action === 'audit') {
+    showAuditLog(card.status.cluster);
+  } else if (card) {
+    prepare(action, card);
+  }
+});
 document.addEventListener('visibilitychange', follow);
 setInterval(() => {
   tellConnection();
@@ -114,4 +129,5 @@ setInterval(() => {
     heardAt = since;
   }
 }, 1000);
-follow();
+refreshLogin().then(follow);
+resume();
