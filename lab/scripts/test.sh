@@ -35,6 +35,7 @@ if ((${#long_left[@]})); then
     say "not running the long tests of ${long_left[*]}: their sources have not changed since they passed. './pgbaton test all' runs them"
 fi
 if [[ " ${long_chosen[*]-} " == *' recovery '* ]]; then of_model+=(-Dmodel.explore=120 -Dmodel.seconds=60); fi
+if [[ " ${long_chosen[*]-} " == *' access '* ]]; then of_labs+=(-Pkeycloak); fi
 
 # Prints the remaining seconds. "test all" has no time limit, which is 0 for timeout(1).
 time_left() {

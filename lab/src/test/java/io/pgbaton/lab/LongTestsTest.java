@@ -163,7 +163,8 @@ class LongTestsTest {
         List<String> recorded = recorded("some", subjects());
 
         // Then
-        assertThat(recorded).containsExactlyInAnyOrder("kafka", "monitoring", "pgpool", "recovery");
+        assertThat(recorded)
+                .containsExactlyInAnyOrder("access", "kafka", "monitoring", "pgpool", "recovery");
     }
 
     @Test

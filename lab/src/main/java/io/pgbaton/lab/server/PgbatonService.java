@@ -72,6 +72,7 @@ public record PgbatonService(
         List<String> command =
                 new ArrayList<>(
                         executable.map(path -> List.of(path.toString())).orElseGet(this::java));
+        command.addAll(jvmOptions);
         Map<String, String> all = new TreeMap<>(settings);
         all.put("quarkus.http.host", http().getHostString());
         all.put("quarkus.http.port", Integer.toString(http().getPort()));
@@ -115,7 +116,6 @@ public record PgbatonService(
                                 "--sun-misc-unsafe-memory-access=allow",
                                 "--enable-native-access=ALL-UNNAMED"));
         command.addAll(cache().options(trains));
-        command.addAll(jvmOptions);
         return command;
     }
 
@@ -163,9 +163,11 @@ public record PgbatonService(
         return executable().isPresent();
     }
 
-    /** Returns the native executable if it is newer than the jar and no JVM options are given. */
+    /**
+     * Returns the native executable if it is newer than the jar and all JVM options are settings.
+     */
     private Optional<Path> executable() {
-        if (!jvmOptions.isEmpty()) {
+        if (!jvmOptions.stream().allMatch(option -> option.startsWith("-Dpgbaton."))) {
             return Optional.empty();
         }
         Path target = checkout.resolve(kind.module()).resolve("target");

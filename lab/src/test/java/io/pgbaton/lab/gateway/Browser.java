@@ -1,15 +1,21 @@
 package io.pgbaton.lab.gateway;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Level;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Cookie;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -86,6 +92,52 @@ final class Browser implements AutoCloseable {
 
     String text(String selector) {
         return driver.findElement(By.cssSelector(selector)).getText();
+    }
+
+    /** Waits until the element can be clicked, and clicks it. */
+    void click(String selector) {
+        new WebDriverWait(driver, PATIENCE)
+                .ignoring(StaleElementReferenceException.class)
+                .withMessage(() -> selector + " to be enabled; the page:\n" + text("body"))
+                .until(
+                        page -> {
+                            WebElement found = page.findElement(By.cssSelector(selector));
+                            boolean ready = found.isDisplayed() && found.isEnabled();
+                            if (ready) {
+                                found.click();
+                            }
+                            return ready;
+                        });
+    }
+
+    /** Waits until the field can be used, and types into it. */
+    void type(String selector, String text) {
+        click(selector);
+        driver.findElement(By.cssSelector(selector)).sendKeys(text);
+    }
+
+    boolean isEnabled(String selector) {
+        return driver.findElement(By.cssSelector(selector)).isEnabled();
+    }
+
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    /** Returns the cookies of the current page, including those that scripts cannot read. */
+    Set<Cookie> cookies() {
+        return driver.manage().getCookies();
+    }
+
+    /** Saves a picture of the window in {@code target/screenshots}, for a person to review. */
+    void screenshot(String name) {
+        try {
+            Files.write(
+                    Files.createDirectories(Path.of("target/screenshots")).resolve(name + ".png"),
+                    driver.getScreenshotAs(OutputType.BYTES));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Runs JavaScript in the page and returns its result. */
