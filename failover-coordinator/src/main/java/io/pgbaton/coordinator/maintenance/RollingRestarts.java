@@ -20,12 +20,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out rolling restarts, advancing them in each round. Restarts the standbys one at a time,
@@ -51,22 +49,11 @@ public final class RollingRestarts {
     /** How long a request waits for changed parameters to be applied and observed. */
     private static final Duration PARAMETER_WAIT = Duration.ofSeconds(20);
 
-    /** How long a standby may take to replay the restart of its primary. */
-    private static final Duration REPLAY_WAIT = Duration.ofSeconds(30);
-
     private final RecoveryContext context;
     private final JournalStore book;
     private final InPlaceRestart inPlace;
     private final RestartRuns runs = new RestartRuns();
-    private final Supplier<CompletableFuture<Map<String, NextStart>>> reader;
-
-    /**
-     * The read of the nodes' configuration that is in progress. It is discarded in any round that
-     * does not need it.
-     */
-    private @Nullable CompletableFuture<Map<String, NextStart>> reading;
-
-    private boolean readingWanted;
+    private final RemainingNodesCheck remaining;
 
     public RollingRestarts(RecoveryContext context, JournalStore book) {
         this(
@@ -83,7 +70,7 @@ public final class RollingRestarts {
             Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
         this.context = context;
         this.book = book;
-        this.reader = reader;
+        this.remaining = new RemainingNodesCheck(reader, context.clock(), this::end);
         this.inPlace = new InPlaceRestart(book.requests());
     }
 
@@ -92,10 +79,7 @@ public final class RollingRestarts {
      * is not judged failed.
      */
     public void advance(Topology topology, Judgement judgement, Evidence evidence) {
-        if (!readingWanted) {
-            reading = null;
-        }
-        readingWanted = false;
+        remaining.startRound();
         RestartRequest request = book.requests().restart().orElse(null);
         if (request == null || request.hasEnded()) {
             if (request != null && judgement.verdict() instanceof Verdict.Healthy) {
@@ -200,7 +184,8 @@ public final class RollingRestarts {
             end(request, State.REFUSED, bound.get());
             return;
         }
-        checkRemainingNodes(request, stops, plan)
+        remaining
+                .run(request, stops, plan)
                 .ifPresent(check -> book.requests().storeResult(planned(request, stops, check)));
     }
 
@@ -214,62 +199,6 @@ public final class RollingRestarts {
                         State.CHECKED,
                         "the libraries and TLS files of %s were not checked; run grants.sql again to allow that"
                                 .formatted(String.join(", ", check.unchecked())));
-    }
-
-    /**
-     * Checks that the remaining nodes would start again, and ends the request if one would not.
-     *
-     * @return the check once it has passed; empty while the nodes are being read, or if it failed
-     */
-    private Optional<RestartCheck> checkRemainingNodes(
-            RestartRequest request, List<RestartStep> stops, RestartPlan plan) {
-        CompletableFuture<Map<String, NextStart>> read = reading == null ? reader.get() : reading;
-        readingWanted = !read.isDone();
-        reading = read;
-        if (readingWanted) {
-            return Optional.empty();
-        }
-        State failed = request.waiting() ? State.REFUSED : State.STOPPED;
-        if (read.isCompletedExceptionally()) {
-            end(
-                    request,
-                    failed,
-                    "cannot check whether the nodes would start again: "
-                            + read.exceptionNow().getMessage());
-            return Optional.empty();
-        }
-        List<String> left =
-                stops.stream()
-                        .filter(stop -> stop.step() != Step.BACK)
-                        .map(RestartStep::node)
-                        .toList();
-        RestartCheck usual = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
-        // A pod that is deleted hands over its role, so only restart.command restarts in place.
-        boolean primaryFirst =
-                request.waiting()
-                        ? plan.spec().restart() != null && usual.needsPrimaryFirst()
-                        : request.current().filter(RestartStep::inPlace).isPresent();
-        RestartCheck check =
-                new RestartCheck(plan.spec(), plan.topology(), usual.nodes(), left, primaryFirst);
-        if (!primaryFirst
-                && stops.stream().anyMatch(RestartStep::inPlace)
-                && left.stream().anyMatch(check::awaitsReplay)
-                && now().isBefore(lastStep(request).plus(REPLAY_WAIT))) {
-            return Optional.empty();
-        }
-        Optional<String> objection =
-                check.objection()
-                        .or(
-                                () ->
-                                        left.stream()
-                                                .flatMap(
-                                                        node ->
-                                                                plan
-                                                                        .restartObjection(node)
-                                                                        .stream())
-                                                .findFirst());
-        objection.ifPresent(why -> end(request, failed, why));
-        return objection.isPresent() ? Optional.empty() : Optional.of(check);
     }
 
     private Optional<String> objection(
@@ -320,7 +249,7 @@ public final class RollingRestarts {
                                                 .map(Hold::describe));
         if (unwell.isEmpty()) {
             // The primary is checked when its switchover is requested.
-            if (stop.moves() || checkRemainingNodes(request, request.stops(), plan).isPresent()) {
+            if (stop.moves() || remaining.run(request, request.stops(), plan).isPresent()) {
                 runs.forget(stop.node());
                 book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
                 if (stop.inPlace()) {
@@ -328,17 +257,9 @@ public final class RollingRestarts {
                     runs.start(context.restart(), context.spec().nodeOrThrow(stop.node()));
                 }
             }
-        } else if (now().isAfter(lastStep(request).plus(PATIENCE))) {
+        } else if (now().isAfter(RemainingNodesCheck.lastStep(request).plus(PATIENCE))) {
             end(request, State.STOPPED, unwell.get());
         }
-    }
-
-    private static Instant lastStep(RestartRequest request) {
-        return request.stops().stream()
-                .map(RestartStep::since)
-                .filter(Objects::nonNull)
-                .max(Instant::compareTo)
-                .orElse(request.asked());
     }
 
     private void restarted(RestartRequest request, RestartStep stop, RestartPlan plan) {
@@ -373,7 +294,8 @@ public final class RollingRestarts {
             waitOrStop(request, stop, "another switchover was requested by " + last.get().author());
         } else if (!own) {
             String author = request.author() + ", for a restart";
-            checkRemainingNodes(request, request.stops(), plan)
+            remaining
+                    .run(request, request.stops(), plan)
                     .map(
                             check ->
                                     SwitchoverRequest.request(

@@ -14,6 +14,7 @@ import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.operations.audit.AuditKeys;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +73,39 @@ class GatewayOperationsIT {
                                         .contains(
                                                 "switchover: succeeded, requested by ci (token)"));
         await().atMost(SOON).until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
+    }
+
+    @Test
+    void shouldFollowEventsUntilTheTokenIsRevoked() throws IOException {
+        // Given
+        GatewayUser user = GatewayUser.create(lab, "follower", "operator", directory);
+        Path output = directory.resolve("events");
+        user.cli("hold", "--reason", "before following");
+        Process follower = user.start(output, "events", "--follow");
+        try {
+            await().atMost(SOON)
+                    .until(
+                            () ->
+                                    Files.readString(output)
+                                            .contains("hold: succeeded, requested by follower"));
+
+            // When
+            user.cli("release");
+
+            // Then
+            await().atMost(SOON)
+                    .until(
+                            () ->
+                                    Files.readString(output)
+                                            .contains("release: succeeded, requested by follower"));
+            assertThat(Files.readString(output))
+                    .containsOnlyOnce("hold: succeeded, requested by follower");
+            LabAdoption.cli(lab, "tokens", "revoke", "follower");
+            await().atMost(SOON).until(() -> !follower.isAlive());
+            assertThat(follower.exitValue()).isEqualTo(1);
+        } finally {
+            follower.destroy();
+        }
     }
 
     @Test

@@ -37,6 +37,18 @@ record GatewayUser(Lab lab, String token, Path file) {
 
     /** Runs the command, and returns its output; throws if it fails. */
     String cli(String... arguments) {
+        return Commands.run(command(arguments).toArray(String[]::new));
+    }
+
+    /** Starts the command with its output in a file. The caller ends the process. */
+    Process start(Path output, String... arguments) throws IOException {
+        return new ProcessBuilder(command(arguments))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    private List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(lab.command().words());
         command.addAll(
                 List.of(
@@ -45,7 +57,7 @@ record GatewayUser(Lab lab, String token, Path file) {
                         "--etcd=127.0.0.1:1",
                         "--kafka=127.0.0.1:1"));
         command.addAll(List.of(arguments));
-        return Commands.run(command.toArray(String[]::new));
+        return command;
     }
 
     /** Returns the output of a command that must exit with status 1. */

@@ -17,11 +17,6 @@ import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.PostgresServer;
-import io.pgbaton.lab.server.Secrets.Role;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,13 +144,6 @@ class ClusterRemovalIT {
     }
 
     private String query(String node, String sql) {
-        try (Connection connection = lab.node(node).connect(Role.CONTROL, "postgres");
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getString(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException(node + ": " + e.getMessage(), e);
-        }
+        return ControlQuery.value(lab.node(node), sql);
     }
 }

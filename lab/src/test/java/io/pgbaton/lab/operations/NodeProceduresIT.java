@@ -10,12 +10,7 @@ import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.load.LoadClient;
-import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,13 +116,6 @@ class NodeProceduresIT {
     }
 
     private String query(String node, String sql) {
-        try (Connection connection = lab.node(node).connect(Role.CONTROL, "postgres");
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getString(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException(node + ": " + e.getMessage(), e);
-        }
+        return ControlQuery.value(lab.node(node), sql);
     }
 }

@@ -14,11 +14,6 @@ import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.PostgresServer;
-import io.pgbaton.lab.server.Secrets.Role;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -190,7 +185,7 @@ class ParametersIT {
 
         // Then
         awaitEverywhere("work_mem", "7MB");
-        assertThat(query(lab.node(absent), "show max_connections")).isEqualTo("120");
+        assertThat(ControlQuery.value(lab.node(absent), "show max_connections")).isEqualTo("120");
     }
 
     private void declare(String parameters) {
@@ -236,17 +231,6 @@ class ParametersIT {
     }
 
     private List<String> everywhere(String sql) {
-        return lab.nodes().stream().map(node -> query(node, sql)).toList();
-    }
-
-    private static String query(PostgresServer node, String sql) {
-        try (Connection connection = node.connect(Role.CONTROL, "postgres");
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getString(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException(node.name() + ": " + e.getMessage(), e);
-        }
+        return lab.nodes().stream().map(node -> ControlQuery.value(node, sql)).toList();
     }
 }
