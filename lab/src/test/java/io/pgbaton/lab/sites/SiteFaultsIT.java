@@ -1,5 +1,6 @@
 package io.pgbaton.lab.sites;
 
+import io.pgbaton.lab.host.LabFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Topology;
@@ -152,7 +153,7 @@ class SiteFaultsIT {
                                     lab.node(node)
                                             .asSuperuser(
                                                     "ALTER SYSTEM RESET max_slot_wal_keep_size;\nSELECT pg_reload_conf();\n"));
-            SITES.cluster().cli(Site.A, "switchover");
+            SitesLab.await("a switchover", SiteFaultsIT::switchOverUnlessSlow);
         }
 
         // When
@@ -162,6 +163,20 @@ class SiteFaultsIT {
         // Then
         SITES.awaitEqualRows();
         assertThat(SITES.recloned()).containsAll(Site.B.nodes());
+    }
+
+    /**
+     * Switches over at site a. Returns false if the primary missed the statement timeout before anything was changed, which can happen
+     * right after the checkpoints of all nodes on one disk.
+     */
+    private static boolean switchOverUnlessSlow() {
+        try {
+            SITES.cluster().cli(Site.A, "switchover");
+            return true;
+        } catch (LabFailure e) {
+            assertThat(e.advice()).containsPattern("nothing was changed: .* did not answer a statement");
+            return false;
+        }
     }
 
     /** Makes each node of site a remove the WAL that no replication slot retains. */
