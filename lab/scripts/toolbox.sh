@@ -78,6 +78,14 @@ ensure_pipeline_tools() {
     from_conda check-jsonschema check-jsonschema check-jsonschema || say "the GitLab pipelines will not be linted"
 }
 
+ensure_helm() {
+    if from_conda helm kubernetes-helm helm; then
+        [[ -x $toolbox/usr/bin/helm ]] || ln -sf ../lib/helm/bin/helm "$toolbox/usr/bin/helm"
+    else
+        say "the tests of the Helm chart will be skipped"
+    fi
+}
+
 # asks_for_postgres_18 ARGUMENT...: succeeds if a lab command with these arguments needs PostgreSQL 18.
 asks_for_postgres_18() {
     [[ " $* " == *" --postgres 18 "* || " $* " == *" --postgres=18 "* || " $* " == *" --upgrade "* ]]
@@ -115,6 +123,21 @@ from_conda() {
 ensure_pack_packages() {
     add_packages "the packaging tools" "${pack_packages[*]}" pip3 readelf unzip ||
         die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
+}
+
+ensure_go() {
+    add_packages "Go, to build etcd" golang-go go || die "PGBATON_TOOLBOX=host, but this machine lacks Go." "Install it: apt-get install golang-go"
+}
+
+# Builds the etcd of the images from release/etcd, unless that version is in the cache. Sets $etcd_build to its directory in the toolbox.
+ensure_etcd_build() {
+    local name log=$cache/toolbox/etcd.log
+    name=etcd-$(cat "$here"/release/etcd/go.{mod,sum} | sha256sum | cut -c1-12)
+    etcd_build=/var/cache/pgbaton/$name
+    [[ ! -x $cache/data/$name/etcdctl ]] || return 0
+    ensure_go
+    step "$log" "building etcd (once, about two minutes)" "$here/pgbaton" toolbox env ${GOPROXY:+"GOPROXY=$GOPROXY"} \
+        GOPATH=/var/cache/pgbaton/go GOCACHE=/var/cache/pgbaton/go/cache "$here/release/etcd/build.sh" "$etcd_build"
 }
 
 # add_packages WHAT "PACKAGE..." COMMAND...: installs the packages if the toolbox lacks any of the commands. With PGBATON_TOOLBOX=host it
