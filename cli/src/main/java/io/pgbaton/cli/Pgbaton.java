@@ -258,7 +258,11 @@ public final class Pgbaton {
      *     have the named one
      */
     public String cluster(Store store) {
-        List<String> known = List.copyOf(clusters(store));
+        // The etcd user may be limited to the keys of the named cluster.
+        if (cluster != null && clusters(store, Key.clusterPrefix(cluster)).contains(cluster)) {
+            return cluster;
+        }
+        List<String> known = List.copyOf(clusters(store, Key.clustersPrefix()));
         if (known.isEmpty()) {
             firstAlertText(store)
                     .ifPresent(
@@ -296,9 +300,9 @@ public final class Pgbaton {
                 .findFirst();
     }
 
-    private static TreeSet<String> clusters(Store store) {
+    private static TreeSet<String> clusters(Store store, String prefix) {
         TreeSet<String> names = new TreeSet<>();
-        for (Store.RawEntry entry : store.list(Key.clustersPrefix()).entries()) {
+        for (Store.RawEntry entry : store.list(prefix).entries()) {
             String[] parts = entry.path().substring(Key.clustersPrefix().length()).split("/");
             if (Arrays.asList("spec", "file", "topology").contains(parts[parts.length - 1])) {
                 names.add(parts[0]);

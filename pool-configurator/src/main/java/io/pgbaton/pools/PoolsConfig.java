@@ -27,6 +27,12 @@ public interface PoolsConfig {
      */
     Optional<Set<String>> pools();
 
+    /**
+     * Returns the only cluster that this configurator reads from etcd; the default is all clusters.
+     * Set this if its etcd user may not read the keys of other clusters.
+     */
+    Optional<String> onlyCluster();
+
     /** Returns the file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
     Optional<Path> hostsFile();
 

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.store.ClusterFeed;
+import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Registration;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -79,17 +81,20 @@ public class PoolsService {
                 new PoolFleet(
                         pool -> config.pools().map(own -> own.contains(pool)).orElse(true),
                         identity -> worker(identity, opened, publisher));
+        Consumer<ClusterView> listener =
+                ClusterHosts.cachingListener(
+                        view -> {
+                            hosts.accept(view);
+                            pools.accept(view);
+                            if (view.spec() == null) {
+                                MeasuredPool.removeCluster(meters, view.name());
+                            }
+                        });
         ClusterFeed views =
-                new ClusterFeed(
-                        opened,
-                        ClusterHosts.cachingListener(
-                                view -> {
-                                    hosts.accept(view);
-                                    pools.accept(view);
-                                    if (view.spec() == null) {
-                                        MeasuredPool.removeCluster(meters, view.name());
-                                    }
-                                }));
+                config.onlyCluster()
+                        .map(cluster -> ClusterFeed.ofCluster(opened, cluster, listener))
+                        .orElseGet(() -> new ClusterFeed(opened, listener));
+        String id = config.onlyCluster().map(Configurator::idPrefix).orElse("") + config.instance();
         store = opened;
         events = publisher;
         fleet = pools;
@@ -99,9 +104,9 @@ public class PoolsService {
         registration =
                 new Registration(
                         opened,
-                        Key.configurator(config.instance()),
+                        Key.configurator(id),
                         new Configurator(config.instance(), config.pools().orElse(Set.of())),
-                        Key.knownConfigurator(config.instance()));
+                        Key.knownConfigurator(id));
         LOG.infof(
                 "started instance=%s etcd=%s kafka=%s",
                 config.instance(), config.etcd().endpoints(), kafka);

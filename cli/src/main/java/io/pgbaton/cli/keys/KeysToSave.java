@@ -12,7 +12,7 @@ final class KeysToSave {
     private static final Pattern PATHS =
             Pattern.compile(
                     Pattern.quote(Key.ROOT)
-                            + "(clusters/[^/]+/(spec|file|members|hold|topology|epochs/[^/]+"
+                            + "(clusters/[^/]+/(spec|file|members|hold|topology|suspended|epochs/[^/]+"
                             + "|(rejoins|overrides)/[^/]+/[^/]+)"
                             + "|pools/[^/]+/[^/]+"
                             + "|receivers/declared/[^/]+"

@@ -160,8 +160,12 @@ final class ComponentWatch {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static List<Configurator> configurators(Store store, String prefix) {
+    private List<Configurator> configurators(Store store, String prefix) {
         return store.list(prefix).entries().stream()
+                .filter(
+                        entry ->
+                                Configurator.mayServe(
+                                        entry.path().substring(prefix.length()), spec.name()))
                 .map(entry -> store.read(entry, Configurator.class).value())
                 .toList();
     }

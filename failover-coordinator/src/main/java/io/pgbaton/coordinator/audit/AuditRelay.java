@@ -115,6 +115,11 @@ public final class AuditRelay implements AutoCloseable {
                             .toList()) {
                 try {
                     Queued entry = store.read(key, Queued.class).value();
+                    // A cluster's pods may write its part of the queue, so the value is not
+                    // trusted.
+                    if (!key.path().equals(AuditKeys.QUEUE + entry.cluster() + "/" + entry.id())) {
+                        throw new IllegalArgumentException("the value does not match its key");
+                    }
                     queued.add(entry.id());
                     if (responsible.test(entry.cluster()) && advance(entry)) {
                         grown.add(entry.cluster());

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,21 @@ class AuditRelayTest {
                                 CLOCK.instant()));
         store.delete(Key.restart("orders"));
         assertThat(operations.get(restart.id()).result()).isEqualTo(OperationResult.FAILED);
+    }
+
+    @Test
+    void shouldSkipAQueuedValueThatDoesNotMatchItsKey() {
+        // Given
+        store.put(new Key<>(AuditKeys.QUEUE + "other/1", Object.class), Map.of());
+        operations.submit(new OperationRequest.PlaceHold("disk swap", null), "ann");
+
+        // When
+        process(
+                new AuditRelay(
+                        store, cluster -> !cluster.isEmpty(), events::add, () -> true, CLOCK));
+
+        // Then
+        assertThat(events).hasSize(1);
     }
 
     @Test

@@ -42,7 +42,7 @@ public final class ClusterFeed implements AutoCloseable {
      *     cluster without any remaining keys is reported as an empty view
      */
     public ClusterFeed(Store store, Consumer<ClusterView> onChange) {
-        this(store, stored -> ClusterSpecReader.readStored(stored.yaml()), onChange);
+        this(store, ClusterFeed::parse, onChange);
     }
 
     /**
@@ -55,12 +55,30 @@ public final class ClusterFeed implements AutoCloseable {
             Store store,
             Function<StoredSpec, ClusterSpec> specReader,
             Consumer<ClusterView> onChange) {
+        this(store, Key.clustersPrefix(), specReader, onChange);
+    }
+
+    /** Creates a feed of one cluster, for an etcd user that may not read the keys of others. */
+    public static ClusterFeed ofCluster(
+            Store store, String cluster, Consumer<ClusterView> onChange) {
+        return new ClusterFeed(store, Key.clusterPrefix(cluster), ClusterFeed::parse, onChange);
+    }
+
+    private static ClusterSpec parse(StoredSpec stored) {
+        return ClusterSpecReader.readStored(stored.yaml());
+    }
+
+    private ClusterFeed(
+            Store store,
+            String prefix,
+            Function<StoredSpec, ClusterSpec> specReader,
+            Consumer<ClusterView> onChange) {
         this.specReader = specReader;
         this.onChange = onChange;
         this.replica =
                 new EtcdCache(
                         store,
-                        Key.clustersPrefix(),
+                        prefix,
                         new EtcdCache.Listener() {
 
                             @Override

@@ -180,6 +180,11 @@ public final class EtcdStore implements Store {
         return leader.host();
     }
 
+    /** Returns the interface to etcd's users and roles. */
+    public EtcdAccounts accounts() {
+        return new EtcdAccounts(members);
+    }
+
     @Override
     public void close() {
         health.close();

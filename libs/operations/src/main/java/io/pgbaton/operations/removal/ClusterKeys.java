@@ -3,6 +3,7 @@ package io.pgbaton.operations.removal;
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Change;
+import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.PendingRemoval;
 import io.pgbaton.cluster.store.Store;
@@ -60,5 +61,18 @@ final class ClusterKeys {
         return others.equals(ledger.value())
                 ? Optional.empty()
                 : Optional.of(Change.replace(Key.fleet(), ledger, others));
+    }
+
+    static <T> Change<T> deletion(ClusterSnapshot keys, Key<T> key) {
+        return keys.get(key)
+                .map(found -> Change.delete(key, found))
+                .orElseGet(() -> new Change<>(key, 0, null, 0));
+    }
+
+    /** Returns the changes that delete all keys with these prefixes. */
+    static List<Change<?>> deletionsBelow(Store store, Stream<String> prefixes) {
+        return prefixes.flatMap(prefix -> store.list(prefix).entries().stream())
+                .<Change<?>>map(ClusterKeys::deletion)
+                .toList();
     }
 }

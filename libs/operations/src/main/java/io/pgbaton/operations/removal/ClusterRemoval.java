@@ -143,8 +143,8 @@ public final class ClusterRemoval {
         List<Change<?>> changes =
                 List.of(
                         Change.put(key, keys.get(key), removal),
-                        deletion(keys, Key.spec(cluster)),
-                        deletion(keys, Key.file(cluster)));
+                        ClusterKeys.deletion(keys, Key.spec(cluster)),
+                        ClusterKeys.deletion(keys, Key.file(cluster)));
         if (store.commit(null, changes).isEmpty()) {
             throw refused(cluster, List.of("its cluster file was changed concurrently"));
         }
@@ -166,7 +166,7 @@ public final class ClusterRemoval {
                     new ArrayList<>(
                             new DeclaredFile(null, null, null)
                                     .changesToReplaceWith(removal.file(), spec));
-            undo.add(deletion(keys, key));
+            undo.add(ClusterKeys.deletion(keys, key));
             if (store.commit(role.fence(), undo).isEmpty()) {
                 throw changedConcurrently();
             }
@@ -176,7 +176,7 @@ public final class ClusterRemoval {
                 role,
                 List.of(
                         Change.put(key, keys.get(key), removal.withTopology(topology)),
-                        deletion(keys, Key.topology(cluster))))) {
+                        ClusterKeys.deletion(keys, Key.topology(cluster))))) {
             throw changedConcurrently();
         }
     }
@@ -207,9 +207,9 @@ public final class ClusterRemoval {
                                                 clock.instant(),
                                                 ""),
                                         by));
-        changes.add(deletion(keys, PendingRemoval.key(cluster)));
-        changes.add(deletion(keys, Key.identities(cluster)));
-        changes.add(deletion(keys, Key.decider(cluster)));
+        changes.add(ClusterKeys.deletion(keys, PendingRemoval.key(cluster)));
+        changes.add(ClusterKeys.deletion(keys, Key.identities(cluster)));
+        changes.add(ClusterKeys.deletion(keys, Key.decider(cluster)));
         if (!commitIfUndeclared(role, changes)) {
             throw changedConcurrently();
         }
@@ -254,12 +254,6 @@ public final class ClusterRemoval {
 
     private static ClusterSpec parse(StoredSpec file) {
         return ClusterSpecReader.readStored(file.yaml());
-    }
-
-    private static <T> Change<T> deletion(ClusterSnapshot keys, Key<T> key) {
-        return keys.get(key)
-                .map(found -> Change.delete(key, found))
-                .orElseGet(() -> new Change<>(key, 0, null, 0));
     }
 
     private RemovalFailed changedConcurrently() {
