@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.access.HttpAccess;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterFeed;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Key;
@@ -30,6 +31,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.decider.DeciderElection;
 import io.pgbaton.coordinator.kubernetes.KubernetesPods;
+import io.pgbaton.coordinator.kubernetes.PodDirectory;
 import io.pgbaton.coordinator.recovery.PermittedPrograms;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.events.Envelope;
@@ -93,7 +95,7 @@ public class Coordinator {
     private final FleetBudget fleet;
     private final Registration registration;
     private final AuditRelay audit;
-    private final @Nullable KubernetesPods pods;
+    private final PodDirectory pods;
 
     @Inject
     Coordinator(
@@ -118,7 +120,12 @@ public class Coordinator {
                         config.step().acknowledge(),
                         config.switchover().deadline());
         PermittedPrograms.restrictTo(config.programs());
-        this.pods = config.pods() ? new KubernetesPods(kubernetes.get()) : null;
+        this.pods =
+                config.operatorPods()
+                        ? PodDirectory.ofOperator(kubernetes.get())
+                        : config.pods()
+                                ? PodDirectory.inOwnNamespace(kubernetes.get())
+                                : PodDirectory.none();
         this.vertx = vertx;
         this.store = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
         Brokers brokers = new Brokers(bootstrap.getValue(), kafka);
@@ -288,33 +295,37 @@ public class Coordinator {
     }
 
     private void seen(ClusterView view) {
-        if (view.spec() == null) {
+        ClusterSpec spec = view.spec();
+        if (spec == null) {
             DeciderElection gone = elections.remove(view.name());
             if (gone != null) {
                 gone.close();
             }
+            pods.forget(view.name());
             return;
         }
         elections.computeIfAbsent(
-                view.name(), cluster -> new DeciderElection(context(cluster), instance, address));
+                view.name(),
+                cluster ->
+                        new DeciderElection(context(cluster, pods.open(spec)), instance, address));
         // Wake the decider: the change may be an operator's request.
         evidence(view.name()).wake();
     }
 
-    private DeciderContext context(String cluster) {
+    private DeciderContext context(String cluster, @Nullable KubernetesPods own) {
         return new DeciderContext(
                 cluster,
                 store,
                 () -> feed.view(cluster),
                 evidence(cluster),
                 pools(cluster),
-                fleet,
+                own == null ? fleet : fleet.withPlacement(own::failureDomains),
                 new PgDialer(vertx),
                 timing,
                 events,
                 Clock.systemUTC(),
                 store::moveLeaderAwayFrom,
-                pods);
+                own);
     }
 
     /** Returns whether etcd has been read at least once. */
@@ -342,9 +353,7 @@ public class Coordinator {
         elections.values().forEach(DeciderElection::close);
         registration.close();
         audit.close();
-        if (pods != null) {
-            pods.close();
-        }
+        pods.close();
         pull.close();
         news.close();
         fallback.close();

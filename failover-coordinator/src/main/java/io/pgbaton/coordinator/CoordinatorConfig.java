@@ -34,6 +34,10 @@ public interface CoordinatorConfig {
     @WithDefault("false")
     boolean pods();
 
+    /** Like {@link #pods}, for the clusters that the operator creates in any namespace. */
+    @WithDefault("false")
+    boolean operatorPods();
+
     Etcd etcd();
 
     LeaseTimes lease();

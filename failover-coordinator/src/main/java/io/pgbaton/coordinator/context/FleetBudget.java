@@ -4,10 +4,13 @@ import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.coordinator.domain.Verdict;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -15,7 +18,8 @@ import java.util.function.Supplier;
  * Limits how many clusters may fail over automatically within a short time (docs/decisions/0042).
  * If more primaries seem to fail at once, the cause is probably pgbaton's own network. The count is
  * updated in the etcd transactions that begin epochs, so deciders on different hosts always share
- * one count. Thread-safe.
+ * one count. Failovers that the loss of the same Kubernetes node or zone explains do not count
+ * against each other (docs/decisions/0137). Thread-safe.
  */
 public final class FleetBudget {
 
@@ -50,6 +54,7 @@ public final class FleetBudget {
     private final Limits limits;
     private final IntSupplier clusters;
     private final Supplier<Optional<Versioned<FleetLedger>>> ledger;
+    private final Function<String, List<String>> placement;
 
     /**
      * @param clusters returns the number of declared clusters
@@ -60,19 +65,46 @@ public final class FleetBudget {
             Limits limits,
             IntSupplier clusters,
             Supplier<Optional<Versioned<FleetLedger>>> ledger) {
+        this(limits, clusters, ledger, _ -> List.of());
+    }
+
+    private FleetBudget(
+            Limits limits,
+            IntSupplier clusters,
+            Supplier<Optional<Versioned<FleetLedger>>> ledger,
+            Function<String, List<String>> placement) {
         this.limits = limits;
         this.clusters = clusters;
         this.ledger = ledger;
+        this.placement = placement;
     }
 
     /**
-     * Returns why the fleet budget forbids a failover of this cluster now, or empty if it allows
-     * one.
+     * Returns this budget for a cluster whose nodes' locations are known.
+     *
+     * @param domainsOfNode returns the failure domains of a node, without blocking
      */
-    public Optional<String> exceeded(String cluster, Instant now) {
+    public FleetBudget withPlacement(Function<String, List<String>> domainsOfNode) {
+        return new FleetBudget(limits, clusters, ledger, domainsOfNode);
+    }
+
+    /**
+     * Describes a failover that would start now. Only a silent primary can be explained by a lost
+     * host or zone: any other verdict means that its host has responded.
+     */
+    public FleetLedger.Entry failover(
+            String cluster, String primary, Verdict verdict, Instant now) {
+        return new FleetLedger.Entry(
+                cluster,
+                now,
+                verdict instanceof Verdict.Silent ? placement.apply(primary) : List.of());
+    }
+
+    /** Returns why the fleet budget forbids this failover, or empty if it allows it. */
+    public Optional<String> exceeded(FleetLedger.Entry failover) {
         int most = limits.of(clusters.getAsInt());
         SortedSet<String> others =
-                value(ledger.get()).otherRecentClusters(cluster, now, limits.window());
+                value(ledger.get()).otherRecentClusters(failover, limits.window());
         return others.size() < most
                 ? Optional.empty()
                 : Optional.of(
@@ -88,9 +120,9 @@ public final class FleetBudget {
      * Returns the etcd change that counts a failover of this cluster. The change commits only if no
      * other failover was counted in the meantime.
      */
-    public Change<FleetLedger> countingChange(String cluster, Instant now) {
+    public Change<FleetLedger> countingChange(FleetLedger.Entry failover) {
         Optional<Versioned<FleetLedger>> before = ledger.get();
-        FleetLedger next = value(before).withFailover(cluster, now, limits.window());
+        FleetLedger next = value(before).withFailover(failover, limits.window());
         return before.map(known -> Change.replace(Key.fleet(), known, next))
                 .orElseGet(() -> Change.create(Key.fleet(), next));
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -90,7 +91,7 @@ public final class Vetoes {
         if (found.isPresent()) {
             return found;
         }
-        Optional<String> exceeded = fleet.exceeded(context.spec().name(), now());
+        Optional<String> exceeded = fleet.exceeded(failover(topology, judgement));
         exceeded.ifPresent(this::freeze);
         return exceeded.map(why -> Objection.of(Veto.FLEET_BUDGET, why));
     }
@@ -103,7 +104,7 @@ public final class Vetoes {
     public boolean wouldAllowFailover(Topology topology, Judgement judgement, Evidence evidence) {
         return Quorum.rules(topology, book.epochs()).stream().allMatch(QuorumRule::synchronous)
                 && firstVeto(topology, judgement, evidence).isEmpty()
-                && fleet.exceeded(context.spec().name(), now()).isEmpty();
+                && fleet.exceeded(failover(topology, judgement)).isEmpty();
     }
 
     /**
@@ -187,6 +188,12 @@ public final class Vetoes {
 
     private void freeze(String why) {
         book.requests().hold(new Hold(Hold.Kind.FLEET_BUDGET, "pgbaton", why, now(), null));
+    }
+
+    /** Describes the failover that would start now, as the fleet budget counts it. */
+    public FleetLedger.Entry failover(Topology topology, Judgement judgement) {
+        return fleet.failover(
+                context.spec().name(), topology.primary(), judgement.verdict(), now());
     }
 
     private Instant now() {

@@ -102,8 +102,7 @@ final class Failovers {
                         .begin(
                                 topology.primary(),
                                 label + ": " + judgement.reason(),
-                                fleet.countingChange(
-                                        context.spec().name(), context.clock().instant())));
+                                fleet.countingChange(vetoes.failover(topology, judgement))));
     }
 
     /** Returns the nodes that could replace the primary if the vantages reported this evidence. */

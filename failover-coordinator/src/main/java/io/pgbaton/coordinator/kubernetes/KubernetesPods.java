@@ -14,19 +14,21 @@ import io.pgbaton.coordinator.context.PoolPods;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accesses the pods in the coordinator's own namespace. The coordinator's service account is
- * allowed to list, watch, patch and delete them.
+ * Accesses the pods of one namespace. The coordinator's service account is allowed to list, watch,
+ * patch and delete them.
  */
 public final class KubernetesPods implements NodePods, AutoCloseable {
 
     private static final String ROLE = "pgbaton.io/role";
     private static final String READS = "pgbaton.io/reads";
+    private static final String ZONE = "topology.kubernetes.io/zone";
 
     /**
      * The maximum time to wait for a deleted pod to be replaced. A stopping server first writes a
@@ -37,14 +39,20 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(200);
 
     private final KubernetesClient client;
+    private final String namespace;
     private final SharedIndexInformer<Pod> pods;
 
-    /** Starts watching the pods. Returns immediately, even while the API server is unreachable. */
-    public KubernetesPods(KubernetesClient client) {
+    /**
+     * Starts watching the pods that have all of the given labels. Returns immediately, even while
+     * the API server is unreachable.
+     */
+    public KubernetesPods(KubernetesClient client, String namespace, Map<String, String> labels) {
         this.client = client;
+        this.namespace = namespace;
         this.pods =
                 client.pods()
-                        .inNamespace(client.getNamespace())
+                        .inNamespace(namespace)
+                        .withLabels(labels)
                         .runnableInformer(0)
                         .exceptionHandler((started, trouble) -> true);
         pods.start();
@@ -75,9 +83,43 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         return pod(node).map(pod -> pod.getSpec().getNodeName());
     }
 
+    /**
+     * Returns the Kubernetes node and the zone that a node's pod was last seen in. Does not block.
+     */
+    public List<String> failureDomains(String node) {
+        return failureDomains(node, pods.getStore().list());
+    }
+
+    /**
+     * A zone counts only if some pod is in another one. Otherwise it would explain every failure.
+     */
+    static List<String> failureDomains(String node, List<Pod> all) {
+        Pod pod =
+                all.stream()
+                        .filter(one -> one.getMetadata().getName().equals(node))
+                        .findAny()
+                        .orElse(null);
+        if (pod == null || pod.getSpec().getNodeName() == null) {
+            return List.of();
+        }
+        String host = "host/" + pod.getSpec().getNodeName();
+        return zone(pod)
+                .filter(
+                        zone ->
+                                all.stream()
+                                        .flatMap(other -> zone(other).stream())
+                                        .anyMatch(other -> !other.equals(zone)))
+                .map(zone -> List.of(host, "zone/" + zone))
+                .orElse(List.of(host));
+    }
+
+    private static Optional<String> zone(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getLabels()).map(labels -> labels.get(ZONE));
+    }
+
     @Override
     public PoolPods pools() {
-        return new KubernetesPoolPods(client, this);
+        return new KubernetesPoolPods(client, namespace, this);
     }
 
     /** Sets labels of a pod, if it exists. A null value removes the label. */
@@ -94,7 +136,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         changes.forEach((key, value) -> labels.put(key, value));
         try {
             client.pods()
-                    .inNamespace(client.getNamespace())
+                    .inNamespace(namespace)
                     .withName(name)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
         } catch (KubernetesClientException e) {
@@ -123,7 +165,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
             if (old == null) {
                 return Optional.of("there is no pod " + node.name());
             }
-            client.pods().inNamespace(client.getNamespace()).withName(node.name()).delete();
+            client.pods().inNamespace(namespace).withName(node.name()).delete();
             long until = System.nanoTime() + LONGEST.toNanos();
             while (System.nanoTime() - until < 0) {
                 String now = pod(node.name()).map(KubernetesPods::uid).orElse(old);
@@ -144,11 +186,11 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
         if (!pods.hasSynced()) {
             throw new IOException(
                     "cannot list the pods in namespace "
-                            + client.getNamespace()
+                            + namespace
                             + "; the coordinators' service account needs the permissions get, list, watch, patch and"
                             + " delete for pods in that namespace");
         }
-        return Optional.ofNullable(pods.getStore().getByKey(client.getNamespace() + "/" + name));
+        return Optional.ofNullable(pods.getStore().getByKey(namespace + "/" + name));
     }
 
     private static String uid(Pod pod) {

@@ -22,9 +22,11 @@ final class KubernetesPoolPods implements PoolPods {
     private static final String SERVICE = "pgbaton.io/service";
 
     private final KubernetesClient client;
+    private final String namespace;
     private final KubernetesPods pods;
 
-    KubernetesPoolPods(KubernetesClient client, KubernetesPods pods) {
+    KubernetesPoolPods(KubernetesClient client, String namespace, KubernetesPods pods) {
+        this.namespace = namespace;
         this.client = client;
         this.pods = pods;
     }
@@ -57,7 +59,7 @@ final class KubernetesPoolPods implements PoolPods {
         patch.putObject("spec").putObject("selector").put(ACCEPTS_CLIENTS, exclude ? "yes" : null);
         try {
             client.services()
-                    .inNamespace(client.getNamespace())
+                    .inNamespace(namespace)
                     .withName(service)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
         } catch (KubernetesClientException e) {

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
+import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
@@ -95,7 +96,7 @@ public final class PolicySwitchovers {
         book.requests()
                 .requestSwitchover(
                         SwitchoverRequest.byPolicy(UUID.randomUUID().toString(), judged, now()),
-                        fleet.countingChange(context.spec().name(), now()));
+                        fleet.countingChange(new FleetLedger.Entry(context.spec().name(), now())));
     }
 
     /** Returns whether a switchover by policy was due at the last check, but was blocked. */
@@ -136,7 +137,7 @@ public final class PolicySwitchovers {
                 .or(() -> last.flatMap(this::tooSoonObjection))
                 .or(
                         () ->
-                                fleet.exceeded(context.spec().name(), now())
+                                fleet.exceeded(new FleetLedger.Entry(context.spec().name(), now()))
                                         .flatMap(PolicySwitchovers::against));
     }
 

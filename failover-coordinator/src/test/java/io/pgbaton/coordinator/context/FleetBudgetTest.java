@@ -9,10 +9,14 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.recovery.Recovery;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FleetBudgetTest {
@@ -26,20 +30,67 @@ class FleetBudgetTest {
         // Given
         FleetLedger five = FleetLedger.EMPTY;
         for (int i = 0; i < 5; i++) {
-            five = five.withFailover("other" + i, DeciderFixture.NOW, MINUTE);
+            five =
+                    five.withFailover(
+                            new FleetLedger.Entry("other" + i, DeciderFixture.NOW), MINUTE);
         }
         fixture.store.put(Key.fleet(), five);
 
         // Then
-        assertThat(budget(59).exceeded("orders", DeciderFixture.NOW)).isPresent();
-        assertThat(budget(60).exceeded("orders", DeciderFixture.NOW)).isEmpty();
+        assertThat(budget(59).exceeded(new FleetLedger.Entry("orders", DeciderFixture.NOW)))
+                .isPresent();
+        assertThat(budget(60).exceeded(new FleetLedger.Entry("orders", DeciderFixture.NOW)))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldAllowAllFailoversThatOneLostHostOrZoneExplains() {
+        assertThat(allowed(new Verdict.Silent(), i -> List.of("host/1"))).hasSize(12);
+        fixture.store.delete(Key.fleet());
+        assertThat(allowed(new Verdict.Silent(), i -> List.of("host/" + i, "zone/a"))).hasSize(12);
+    }
+
+    @Test
+    void shouldStopFailoversOnOneHostThatStillRefusesConnections() {
+        assertThat(allowed(new Verdict.Dead(), i -> List.of("host/1"))).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void shouldStopFailoversOfPrimariesWhoseLocationIsUnknown() {
+        assertThat(allowed(new Verdict.Silent(), i -> List.of())).containsExactly(0, 1, 2);
+    }
+
+    @Test
+    void shouldExemptOnlyOneHostWhenAllHostsSeemLost() {
+        assertThat(allowed(new Verdict.Silent(), i -> List.of("host/" + i % 3)))
+                .containsExactly(0, 1, 2, 3, 6, 9);
+    }
+
+    /** Lets twelve clusters try to fail over at once, and returns the numbers of those that may. */
+    private List<Integer> allowed(Verdict verdict, Function<Integer, List<String>> domains) {
+        List<Integer> allowed = new ArrayList<>();
+        for (int number : IntStream.range(0, 12).toArray()) {
+            FleetBudget budget = budget(12).withPlacement(_ -> domains.apply(number));
+            FleetLedger.Entry failover =
+                    budget.failover("c" + number, "pg1", verdict, DeciderFixture.NOW);
+            if (budget.exceeded(failover).isEmpty()) {
+                fixture.store.commit(null, List.of(budget.countingChange(failover))).orElseThrow();
+                allowed.add(number);
+            }
+        }
+        return allowed;
     }
 
     @Test
     void shouldCountAFailoverInTheTransactionThatBeginsIt() {
         // When
         new Recovery(fixture.context, fixture.book)
-                .begin("pg1", "dead", budget(1).countingChange("orders", DeciderFixture.NOW));
+                .begin(
+                        "pg1",
+                        "dead",
+                        budget(1)
+                                .countingChange(
+                                        new FleetLedger.Entry("orders", DeciderFixture.NOW)));
 
         // Then
         assertThat(fixture.store.get(Key.fleet()).orElseThrow().value().begun())
@@ -53,9 +104,12 @@ class FleetBudgetTest {
     @Test
     void shouldNotBeginIfAnotherFailoverWasCountedConcurrently() {
         // Given
-        Change<FleetLedger> stale = budget(1).countingChange("orders", DeciderFixture.NOW);
+        Change<FleetLedger> stale =
+                budget(1).countingChange(new FleetLedger.Entry("orders", DeciderFixture.NOW));
         fixture.store.put(
-                Key.fleet(), FleetLedger.EMPTY.withFailover("users", DeciderFixture.NOW, MINUTE));
+                Key.fleet(),
+                FleetLedger.EMPTY.withFailover(
+                        new FleetLedger.Entry("users", DeciderFixture.NOW), MINUTE));
 
         // Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)

@@ -188,7 +188,9 @@ class VetoesTest {
         FleetLedger ledger = FleetLedger.EMPTY;
         for (int i = 0; i < others; i++) {
             Instant at = DeciderFixture.NOW.minusSeconds(i);
-            ledger = ledger.withFailover("other" + i, at, Duration.ofMinutes(1));
+            ledger =
+                    ledger.withFailover(
+                            new FleetLedger.Entry("other" + i, at), Duration.ofMinutes(1));
         }
         Versioned<FleetLedger> stored = new Versioned<>(ledger, 1, 1);
         return new Vetoes(

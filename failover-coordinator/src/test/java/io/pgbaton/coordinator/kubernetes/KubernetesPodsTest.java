@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -70,7 +71,7 @@ class KubernetesPodsTest {
                 .resource(Serialization.unmarshal(SET.formatted(image), StatefulSet.class))
                 .create();
         client.pods().withName(NODE).waitUntilReady(2, TimeUnit.MINUTES);
-        pods = new KubernetesPods(client);
+        pods = new KubernetesPods(client, client.getNamespace(), Map.of());
     }
 
     @AfterAll

@@ -69,7 +69,10 @@ class PolicyHeldBackTest {
         // Given
         FleetLedger three = FleetLedger.EMPTY;
         for (int i = 0; i < 3; i++) {
-            three = three.withFailover("other" + i, DeciderFixture.NOW, Duration.ofMinutes(1));
+            three =
+                    three.withFailover(
+                            new FleetLedger.Entry("other" + i, DeciderFixture.NOW),
+                            Duration.ofMinutes(1));
         }
         pg1.fixture.store.put(Key.fleet(), three);
 

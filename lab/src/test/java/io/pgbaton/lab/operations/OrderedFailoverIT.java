@@ -57,7 +57,9 @@ class OrderedFailoverIT {
         Topology before = ADOPTED.topology();
         FleetLedger busy = FleetLedger.EMPTY;
         for (String cluster : List.of("bills", "stock", "users")) {
-            busy = busy.withFailover(cluster, Instant.now(), Duration.ofMinutes(1));
+            busy =
+                    busy.withFailover(
+                            new FleetLedger.Entry(cluster, Instant.now()), Duration.ofMinutes(1));
         }
         etcd.put(Key.fleet(), busy);
 

@@ -1,10 +1,13 @@
 package io.pgbaton.cluster.domain;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -25,37 +28,53 @@ public record FleetLedger(List<Entry> begun) {
      * One automatic failover.
      *
      * @param at when the failover started, by the decider's wall clock
+     * @param domains the Kubernetes node and zone whose loss would explain the failover; empty if
+     *     there are none
      */
-    public record Entry(String cluster, Instant at) {}
+    public record Entry(
+            String cluster,
+            Instant at,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> domains) {
+
+        public Entry {
+            domains = List.copyOf(Objects.requireNonNullElse(domains, List.of()));
+        }
+
+        public Entry(String cluster, Instant at) {
+            this(cluster, at, List.of());
+        }
+    }
 
     public FleetLedger {
         begun = List.copyOf(begun);
     }
 
     /**
-     * Returns the clusters, other than the given one, that started a failover within the window
-     * that ends now.
+     * Returns the other clusters that started a failover within the window before the given one,
+     * except those that share a failure domain with it.
      */
-    public SortedSet<String> otherRecentClusters(String cluster, Instant now, Duration window) {
+    public SortedSet<String> otherRecentClusters(Entry next, Duration window) {
         SortedSet<String> others = new TreeSet<>();
         for (Entry entry : begun) {
-            if (!entry.cluster().equals(cluster) && within(entry, now, window)) {
+            if (!entry.cluster().equals(next.cluster())
+                    && within(entry, next.at(), window)
+                    && Collections.disjoint(entry.domains(), next.domains())) {
                 others.add(entry.cluster());
             }
         }
         return others;
     }
 
-    /**
-     * Returns a copy of this ledger with a failover that the cluster starts now, and without
-     * expired entries.
-     */
-    public FleetLedger withFailover(String cluster, Instant now, Duration window) {
+    /** Returns a copy of this ledger with one more failover, and without expired entries. */
+    public FleetLedger withFailover(Entry added, Duration window) {
         List<Entry> next = new ArrayList<>();
         begun.stream()
-                .filter(entry -> !entry.cluster().equals(cluster) && within(entry, now, window))
+                .filter(
+                        entry ->
+                                !entry.cluster().equals(added.cluster())
+                                        && within(entry, added.at(), window))
                 .forEach(next::add);
-        next.add(new Entry(cluster, now));
+        next.add(added);
         next.sort(Comparator.comparing(Entry::cluster));
         return new FleetLedger(next);
     }

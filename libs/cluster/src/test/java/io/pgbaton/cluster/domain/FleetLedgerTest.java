@@ -14,24 +14,39 @@ class FleetLedgerTest {
 
     private final FleetLedger two =
             FleetLedger.EMPTY
-                    .withFailover("orders", NOW.minusSeconds(50), MINUTE)
-                    .withFailover("users", NOW.minusSeconds(10), MINUTE);
+                    .withFailover(new FleetLedger.Entry("orders", NOW.minusSeconds(50)), MINUTE)
+                    .withFailover(new FleetLedger.Entry("users", NOW.minusSeconds(10)), MINUTE);
+
+    @Test
+    void shouldKeepTheStoredFormOfAnEntryWithoutDomains() {
+        String stored = "{\"cluster\":\"orders\",\"at\":\"" + NOW + "\"}";
+        FleetLedger.Entry entry = Json.read(stored, FleetLedger.Entry.class);
+        assertThat(entry).isEqualTo(new FleetLedger.Entry("orders", NOW));
+        assertThat(Json.write(entry)).isEqualTo(stored);
+    }
 
     @Test
     void shouldCountOtherClustersWithinTheWindow() {
         // Then
-        assertThat(two.otherRecentClusters("bills", NOW, MINUTE))
+        assertThat(two.otherRecentClusters(new FleetLedger.Entry("bills", NOW), MINUTE))
                 .containsExactly("orders", "users");
-        assertThat(two.otherRecentClusters("users", NOW, MINUTE)).containsExactly("orders");
-        assertThat(two.otherRecentClusters("bills", NOW.plusSeconds(10), MINUTE))
+        assertThat(two.otherRecentClusters(new FleetLedger.Entry("users", NOW), MINUTE))
+                .containsExactly("orders");
+        assertThat(
+                        two.otherRecentClusters(
+                                new FleetLedger.Entry("bills", NOW.plusSeconds(10)), MINUTE))
                 .containsExactly("users");
-        assertThat(two.otherRecentClusters("bills", NOW.plusSeconds(50), MINUTE)).isEmpty();
+        assertThat(
+                        two.otherRecentClusters(
+                                new FleetLedger.Entry("bills", NOW.plusSeconds(50)), MINUTE))
+                .isEmpty();
     }
 
     @Test
     void shouldCountAClusterOnceAndDropExpiredEntries() {
         // When
-        FleetLedger next = two.withFailover("users", NOW.plusSeconds(30), MINUTE);
+        FleetLedger next =
+                two.withFailover(new FleetLedger.Entry("users", NOW.plusSeconds(30)), MINUTE);
 
         // Then
         assertThat(next.begun())
@@ -41,10 +56,13 @@ class FleetLedgerTest {
     @Test
     void shouldCountEntriesWithAFutureTimestamp() {
         // Given
-        FleetLedger ahead = FleetLedger.EMPTY.withFailover("orders", NOW.plusSeconds(5), MINUTE);
+        FleetLedger ahead =
+                FleetLedger.EMPTY.withFailover(
+                        new FleetLedger.Entry("orders", NOW.plusSeconds(5)), MINUTE);
 
         // Then
-        assertThat(ahead.otherRecentClusters("users", NOW, MINUTE)).containsExactly("orders");
+        assertThat(ahead.otherRecentClusters(new FleetLedger.Entry("users", NOW), MINUTE))
+                .containsExactly("orders");
     }
 
     @Test
