@@ -27,6 +27,7 @@
     <module>pool-configurator</module>
     <module>gateway</module>
     <module>backup-scheduler</module>
+    <module>operator</module>
     <module>cli</module>
     <module>lab/broker</module>
     <module>lab</module>
@@ -43,6 +44,7 @@
     <quarkus.version>3.33.2</quarkus.version>
     <!-- jetcd 0.8.6 and later need Vert.x 5 and fail at the first call; the enforcer rule below bans them. -->
     <jetcd.version>0.8.5</jetcd.version>
+    <operator-sdk.version>7.7.3</operator-sdk.version>
     <kafka-broker.version>4.1.1</kafka-broker.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>

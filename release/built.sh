@@ -2,11 +2,13 @@
 # shellcheck shell=bash
 
 services=(health-monitor failover-coordinator pool-configurator gateway backup-scheduler)
+# The packages do not contain the operator.
+image_services=("${services[@]}" operator)
 
-# lay_out_services DIRECTORY: copies each service into its own subdirectory, as a native executable, or as jars if those are newer.
+# lay_out_services DIRECTORY SERVICE...: copies each service into its own subdirectory, as a native executable, or as jars if those are newer.
 lay_out_services() {
     local to=$1 service executable
-    for service in "${services[@]}"; do
+    for service in "${@:2}"; do
         for executable in "$service"/target/pgbaton-*-runner; do
             if [[ $executable -nt $service/target/quarkus-app/quarkus-run.jar ]]; then
                 install -D -m 755 "$executable" "$to/$service/$service"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# images.sh CHECKOUT TAG: builds container images from the toolbox's packages and the build output, as one archive for `docker load`, `ctr
+# images.sh CHECKOUT TAG ETCD: builds container images from the toolbox's packages, the build output and the directory ETCD, as one archive for `docker load`, `ctr
 # images import` or `skopeo copy`. Runs in the toolbox; needs no network, registry or container engine.
 set -euo pipefail
 cd -- "$1"
@@ -134,7 +134,8 @@ packages base base-files libc6 libc-bin bash dash coreutils sed grep findutils u
     ca-certificates ca-certificates-java openjdk-25-jre-headless
 packages postgres --below base postgresql-17 postgresql-client-17 pgbackrest
 packages pgbouncer --below base pgbouncer
-packages etcd --below base etcd-server etcd-client
+install -D -m 755 -t "$work/etcd/usr/bin" "$3"/{etcd,etcdctl}
+tree etcd --create
 install -D -m 644 -t "$work/patroni/opt/pgbaton" share/grants-patroni.sql
 # Precompile Python's bytecode. The pod cannot write it, and without it each start of PostgreSQL by Patroni takes seconds.
 PYTHONPYCACHEPREFIX=$PWD/$work/patroni/var/cache/python python3 -m compileall -q --invalidation-mode unchecked-hash \
@@ -151,7 +152,7 @@ cp -r cli/target/pgbaton-cli-*.jar cli/target/lib "$work/command/opt/pgbaton/cli
 cp share/{grants,grants-backup}.sql "$work/command/opt/pgbaton/"
 install -D -m 755 -t "$work/command/usr/local/bin" share/pgbaton-archive
 tree command --create
-lay_out_services "$work/services/opt/pgbaton/services"
+lay_out_services "$work/services/opt/pgbaton/services" "${image_services[@]}"
 link_doubles "$work/services/opt"
 tree services --create
 aot_layer command pgbaton

@@ -73,7 +73,7 @@ services_tree() {
     local to=$work/pgbaton-services/usr/lib/pgbaton/services
     mkdir -p "$to"
     cp -r packages/pgbaton-services/. "$work/pgbaton-services/"
-    lay_out_services "$to"
+    lay_out_services "$to" "${services[@]}"
     link_doubles "$to"
 }
 

@@ -7,15 +7,15 @@ here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd)
 . "$here/lab/scripts/common.sh"
 cd -- "$here"
 
-# Lists the files that contain the version: the Ansible collection's metadata, and the manifests that name an image.
+# Lists the files that contain the version: the metadata of the Ansible collection and the chart, and the manifests that name an image.
 versioned_files() {
-    echo ansible/galaxy.yml
+    echo ansible/galaxy.yml k8s/chart/Chart.yaml
     grep -rlE --include='*.yaml' --exclude-dir=secrets 'image: pgbaton/' k8s lab/kubernetes
 }
 
 # with_version VERSION FILE: prints the file with that version. The collection and the image tags omit the suffix -SNAPSHOT.
 with_version() {
-    sed -E "s,^(version: |.*image: pgbaton/[a-z]+:)[^ ]+\$,\1${1%-SNAPSHOT}," "$2"
+    sed -E "s,^(version: |appVersion: |.*image: pgbaton/[a-z]+:)[^ ]+\$,\1${1%-SNAPSHOT}," "$2"
 }
 
 # changelog_matches VERSION: succeeds if the first entry of the changelog is for that version. Otherwise prints the heading that it needs.

@@ -6,16 +6,20 @@ here=$1 action=$2
 shift 2
 # shellcheck source=common.sh
 . "$here/lab/scripts/common.sh"
+# shellcheck source=toolbox.sh
+. "$here/lab/scripts/toolbox.sh"
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
 
 kube=$here/lab/kubernetes/kube
 work=$here/target/kubernetes
-all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,PatroniClusterTest
+all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,PatroniClusterTest,OperatorTest
 
 start_cluster() {
     "$kube" install
     "$here/pgbaton" images
+    ensure_toolbox
+    ensure_helm
     say "starting Kubernetes with three nodes (logs: /var/log/pgbaton-kube)"
     local kubeconfig
     kubeconfig=$("$kube" up 3)

@@ -36,7 +36,8 @@ class ArchitectureTest {
                             "failover-coordinator",
                             "pool-configurator",
                             "gateway",
-                            "backup-scheduler")
+                            "backup-scheduler",
+                            "operator")
                     .allMatch(
                             service -> Files.isDirectory(Path.of("..", service, "target/classes")));
 
@@ -234,10 +235,23 @@ class ArchitectureTest {
                             "io.pgbaton.lab..",
                             "io.pgbaton.coordinator.*..",
                             "io.pgbaton.pools.*..",
-                            "io.pgbaton.scheduler.*..")
+                            "io.pgbaton.scheduler.*..",
+                            "io.pgbaton.operator.*..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.quarkus..");
+
+    /** The operator requests operations as an administrator does, and cannot change a node. */
+    @ArchTest
+    static final ArchRule shouldNotConnectToNodesFromTheOperator =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.pgbaton.operator..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            "io.pgbaton.connect.node..", "io.pgbaton.connect.postgres..")
+                    .allowEmptyShould(!ALL_BUILT);
 
     /**
      * Only the gateway's webhook and store packages write to etcd themselves; operations use the

@@ -469,7 +469,10 @@ class ObjectsTest {
         assertThat(secrets.resolve("pgbouncer/hosts")).content().contains("db.example.com");
     }
 
-    /** Overlays do not change the Job's image; docs/kubernetes.md uses this sed command instead. */
+    /**
+     * Overlays do not change the Job's image; docs/kubernetes-production.md uses this sed command
+     * instead.
+     */
     @ParameterizedTest
     @CsvSource({"lab, ''", "staging, registry.example.com/", "production, registry.example.com/"})
     void shouldTakeABackupWithTheOverlaysImage(String overlay, String registry) throws IOException {

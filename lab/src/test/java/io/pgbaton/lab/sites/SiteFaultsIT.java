@@ -1,6 +1,5 @@
 package io.pgbaton.lab.sites;
 
-import io.pgbaton.lab.host.LabFailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Topology;
@@ -9,6 +8,7 @@ import io.pgbaton.lab.Site;
 import io.pgbaton.lab.adoption.EtcdData;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.Optional;
@@ -166,15 +166,16 @@ class SiteFaultsIT {
     }
 
     /**
-     * Switches over at site a. Returns false if the primary missed the statement timeout before anything was changed, which can happen
-     * right after the checkpoints of all nodes on one disk.
+     * Switches over at site a. Returns false if the primary missed the statement timeout before
+     * anything was changed, which can happen right after the checkpoints of all nodes on one disk.
      */
     private static boolean switchOverUnlessSlow() {
         try {
             SITES.cluster().cli(Site.A, "switchover");
             return true;
         } catch (LabFailure e) {
-            assertThat(e.advice()).containsPattern("nothing was changed: .* did not answer a statement");
+            assertThat(e.advice())
+                    .containsPattern("nothing was changed: .* did not answer a statement");
             return false;
         }
     }

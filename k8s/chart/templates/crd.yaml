@@ -1,0 +1,179 @@
+# A template, because Helm does not upgrade the files in crds/. Helm keeps it on uninstall: deleting it would delete every cluster.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: batonclusters.pgbaton.io
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+spec:
+  group: pgbaton.io
+  scope: Namespaced
+  names: { kind: BatonCluster, listKind: BatonClusterList, plural: batonclusters, singular: batoncluster, shortNames: [baton] }
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      subresources: { status: {} }
+      additionalPrinterColumns:
+        - { name: Ready, type: string, jsonPath: .status.readyNodes }
+        - { name: Primary, type: string, jsonPath: .status.primary }
+        - { name: Failover, type: string, jsonPath: .status.failover }
+        - { name: Backup, type: string, jsonPath: .status.lastBackup }
+        - { name: Status, type: string, jsonPath: .status.summary }
+        - { name: Cluster, type: string, jsonPath: .status.clusterName, priority: 1 }
+        - { name: Age, type: date, jsonPath: .metadata.creationTimestamp }
+      schema:
+        openAPIV3Schema:
+          description: A highly available PostgreSQL cluster with PgBouncer, managed by pgbaton.
+          type: object
+          required: [spec]
+          x-kubernetes-validations:
+            - rule: self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')
+              message: metadata.name must have at most 40 lower-case letters, digits and hyphens, and begin with a letter
+          properties:
+            apiVersion: { type: string }
+            kind: { type: string }
+            metadata: { type: object, properties: { name: { type: string, maxLength: 253 } } }
+            spec:
+              description: The desired state of the cluster.
+              type: object
+              required: [storage]
+              properties:
+                postgres:
+                  description: The major version of PostgreSQL.
+                  type: integer
+                  enum: [17]
+                  default: 17
+                imageTag:
+                  description: The tag of the PostgreSQL image, for another minor version or your extensions. The default is the chart's tag.
+                  type: string
+                  pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$
+                nodes:
+                  description: The number of PostgreSQL nodes. With two, writes wait while one is down, unless durability.whenShort is degrade.
+                  type: integer
+                  minimum: 2
+                  maximum: 5
+                  default: 3
+                pools:
+                  description: The number of PgBouncer pods.
+                  type: integer
+                  minimum: 1
+                  maximum: 9
+                  default: 2
+                database:
+                  description: The name of the database, which the role app owns. It cannot be changed later.
+                  type: string
+                  pattern: ^[a-z][a-z0-9_]*$
+                  maxLength: 63
+                  default: app
+                  x-kubernetes-validations:
+                    - { rule: self == oldSelf, message: the database cannot be renamed }
+                    - { rule: "!(self in ['postgres', 'template0', 'template1', 'pgbouncer'])", message: this name is reserved }
+                storage:
+                  description: The volume of each node.
+                  type: object
+                  required: [size]
+                  properties:
+                    size:
+                      description: The size, such as 200Gi. Allow for two copies of the database, which a re-clone needs. Volumes only grow.
+                      type: string
+                      pattern: ^[1-9][0-9]{0,8}(Mi|Gi|Ti|M|G|T)$
+                      maxLength: 11
+                    storageClassName:
+                      description: The storage class; the default is that of the Kubernetes cluster. It cannot be changed later.
+                      type: string
+                      maxLength: 253
+                  x-kubernetes-validations:
+                    - rule: has(self.storageClassName) == has(oldSelf.storageClassName) && (!has(self.storageClassName) || self.storageClassName == oldSelf.storageClassName)
+                      message: the storage class cannot be changed
+                resources:
+                  description: The resources of each node. A change restarts the nodes one at a time.
+                  type: object
+                  default: {}
+                  properties:
+                    cpu:
+                      description: The CPU request, such as 2 or 500m. There is no CPU limit.
+                      x-kubernetes-int-or-string: true
+                      pattern: ^[0-9]{1,6}(m|\.[0-9]{1,3})?$
+                      minimum: 0
+                      default: 100m
+                    memory:
+                      description: The memory request and limit, at least 512Mi. Set shared_buffers in parameters to match.
+                      type: string
+                      pattern: ^[1-9][0-9]{0,8}(Mi|Gi|Ti|M|G|T)$
+                      maxLength: 11
+                      default: 1Gi
+                      x-kubernetes-validations:
+                        - { rule: "!quantity(self).isLessThan(quantity('512Mi'))", message: memory must be at least 512Mi }
+                parameters:
+                  description: PostgreSQL parameters for all nodes, such as max_connections. The nodes are restarted if a parameter needs that.
+                  type: object
+                  default: {}
+                  additionalProperties: { x-kubernetes-preserve-unknown-fields: true }
+                durability:
+                  description: Synchronous replication, as in the cluster file.
+                  type: object
+                  default: {}
+                  properties:
+                    synchronousStandbys: { type: integer, description: The number of standbys that each commit waits for; default 1. }
+                    whenShort: { type: string, enum: [block, degrade], description: Whether writes wait if too few standbys remain; default block. }
+                    shrinkAfter: { type: string, description: How long a synchronous standby may be down before it is dropped; default 10s. }
+                failover:
+                  description: Failure detection and automatic failover, as in the cluster file.
+                  type: object
+                  default: {}
+                  properties:
+                    mode: { type: string, enum: [automatic, manual, advise], description: Whether a failover is automatic; default automatic. }
+                    silence: { type: string, description: How long the primary may be unresponsive; default 3s. }
+                    restartGrace: { type: string, description: How long the primary may take to start or stop; default 5s. }
+                    blockAfter: { type: string, description: How long after a failover no automatic one starts; default 15m. }
+                reads:
+                  description: The read-only Service, as in the cluster file.
+                  type: object
+                  default: {}
+                  properties:
+                    maxLag: { type: string, description: The greatest replication lag of a standby that serves reads; default 10s. }
+                    whenNone: { type: string, enum: [refuse, primary], description: Where reads go if no standby qualifies; default refuse. }
+                nodeSelector:
+                  description: The node selector of the cluster's pods.
+                  type: object
+                  default: {}
+                  additionalProperties: { type: string }
+                tolerations:
+                  description: The tolerations of the cluster's pods.
+                  type: array
+                  default: []
+                  items:
+                    type: object
+                    properties:
+                      key: { type: string }
+                      operator: { type: string, enum: [Exists, Equal] }
+                      value: { type: string }
+                      effect: { type: string, enum: [NoSchedule, PreferNoSchedule, NoExecute] }
+                      tolerationSeconds: { type: integer, format: int64 }
+            status:
+              description: The observed state of the cluster.
+              type: object
+              properties:
+                observedGeneration: { type: integer, format: int64 }
+                clusterName: { type: string, description: The cluster's name for the pgbaton command and the API. }
+                readyNodes: { type: string }
+                primary: { type: string }
+                failover: { type: string, description: "Whether a standby would replace a failed primary: possible, refused or unknown." }
+                lastBackup: { type: string }
+                summary: { type: string }
+                conditions:
+                  type: array
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [type]
+                  items:
+                    type: object
+                    required: [type, status, reason, message, lastTransitionTime]
+                    properties:
+                      type: { type: string }
+                      status: { type: string, enum: ["True", "False", Unknown] }
+                      reason: { type: string }
+                      message: { type: string }
+                      observedGeneration: { type: integer, format: int64 }
+                      lastTransitionTime: { type: string, format: date-time }

@@ -1,0 +1,57 @@
+{{- if not .Values.kafka.bootstrapServers }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: kafka
+  namespace: {{ .Release.Namespace }}
+spec:
+  selector: { app.kubernetes.io/name: kafka }
+  ports:
+    - { name: kafka, port: 9092 }
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: kafka
+  namespace: {{ .Release.Namespace }}
+spec:
+  replicas: 1
+  strategy: { type: Recreate }
+  selector:
+    matchLabels: { app.kubernetes.io/name: kafka }
+  template:
+    metadata:
+      labels:
+        {{- include "pgbaton.labels" "kafka" | nindent 8 }}
+    spec:
+      {{- include "pgbaton.pod" (list . "kafka") | nindent 6 }}
+      automountServiceAccountToken: false
+      containers:
+        - name: kafka
+          {{- include "pgbaton.container" (list . "kafka") | nindent 10 }}
+          # The broker exits on SIGHUP, and so is restarted with a renewed certificate.
+          command: [tini, --, pgbaton-reload, /run/secrets/tls, --, pgbaton-kafka]
+          env:
+            - { name: KAFKA_ADVERTISED, value: "kafka:9092" }
+            # The clusters' pods have certificates of the same CA, but must not publish observations that could cause a failover.
+            - { name: KAFKA_USERS, value: "User:CN=pgbaton-services;User:CN=pgbaton-kafka" }
+          ports:
+            - { name: kafka, containerPort: 9092 }
+          readinessProbe:
+            tcpSocket: { port: kafka }
+            periodSeconds: 5
+          resources:
+            requests: { cpu: 50m, memory: 384Mi }
+            limits: { memory: 768Mi }
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/kafka }
+            - { name: tls, mountPath: /run/secrets/tls, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: data
+          emptyDir: {}
+        - name: tls
+          secret: { secretName: pgbaton-kafka, defaultMode: 256 }
+        - name: tmp
+          emptyDir: {}
+{{- end }}

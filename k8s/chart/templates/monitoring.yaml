@@ -1,0 +1,36 @@
+{{- if .Values.monitoring.podMonitor }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: pgbaton
+  namespace: {{ .Release.Namespace }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  selector:
+    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gateway, health-monitor, failover-coordinator] }]
+  podMetricsEndpoints:
+    - port: http
+      path: /q/metrics
+      scheme: https
+      honorLabels: true
+      authorization:
+        credentials: { name: pgbaton-token, key: token }
+      tlsConfig:
+        serverName: gateway
+        ca:
+          secret: { name: pgbaton-services, key: ca.crt }
+      relabelings:
+        - { action: replace, targetLabel: job, replacement: pgbaton }
+{{- end }}
+{{- if .Values.monitoring.rules }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: pgbaton
+  namespace: {{ .Release.Namespace }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  {{- .Files.Get "files/pgbaton.rules.yml" | nindent 2 }}
+{{- end }}

@@ -1,0 +1,47 @@
+images:
+  # The images are PREFIX/pgbaton, PREFIX/postgres, PREFIX/pgbouncer, PREFIX/etcd and PREFIX/kafka.
+  prefix: pgbaton
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of Secrets with registry credentials. They must also exist in each cluster's namespace.
+  pullSecrets: []
+
+# These three apply to the control plane's pods. A BatonCluster has its own nodeSelector and tolerations.
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+
+etcd:
+  # The number of members, the size and the storage class are fixed at the installation.
+  members: 3
+  size: 2Gi
+  # Default: the default storage class.
+  storageClassName: ""
+
+coordinator:
+  replicas: 2
+  # Settings as environment variables, such as PGBATON_FLEET_MOST.
+  env: {}
+
+monitor:
+  env: {}
+
+gateway:
+  replicas: 2
+  env: {}
+
+kafka:
+  # Your own brokers. If this is empty, the chart runs one broker, whose events are lost with its pod. Failover does not need Kafka.
+  bootstrapServers: ""
+  # A Secret with the client settings for your brokers. Its keys become environment variables, such as KAFKA_SECURITY_PROTOCOL.
+  settingsSecret: ""
+  # A Secret with the files that those settings name. It is mounted at /run/secrets/kafka.
+  filesSecret: ""
+
+# These need the Prometheus Operator.
+monitoring:
+  podMonitor: false
+  rules: false
+  # The labels by which your Prometheus selects PodMonitors and PrometheusRules.
+  labels: {}

@@ -1,0 +1,201 @@
+package io.pgbaton.lab.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A cluster that a BatonCluster resource declares, as its user sees it. */
+record ResourceCluster(Kubectl kubectl, String name) {
+
+    static ResourceCluster of(String namespace, String name) {
+        return new ResourceCluster(new Kubectl(namespace), name);
+    }
+
+    /** Applies a manifest in the cluster's namespace. */
+    void apply(String manifest) {
+        try {
+            Path file =
+                    Files.writeString(
+                            Files.createTempFile(Path.of("target"), name, ".yaml"), manifest);
+            kubectl.run("apply", "--filename=" + file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Creates a small cluster with one pool. */
+    void create() {
+        apply(
+                """
+                apiVersion: pgbaton.io/v1alpha1
+                kind: BatonCluster
+                metadata: { name: %s }
+                spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 20m } }
+                """
+                        .formatted(name));
+    }
+
+    /** Changes fields of the spec, given as YAML. */
+    void edit(String fields) {
+        kubectl.run(
+                "patch", "batoncluster", name, "--type=merge", "--patch=spec: { " + fields + " }");
+    }
+
+    /** Deletes the resource, and waits until its pods are gone. */
+    void delete() {
+        String selector = selector();
+        kubectl.run("delete", "batoncluster", name, Kubectl.TIMEOUT);
+        Kubectl.await(
+                "the pods of " + name + " to stop", () -> kubectl.list("pods", selector).isEmpty());
+    }
+
+    String selector() {
+        return "app.kubernetes.io/instance=" + name;
+    }
+
+    JsonNode status() {
+        JsonNode resource =
+                kubectl.list("batonclusters", "").stream()
+                        .filter(one -> one.at("/metadata/name").asText().equals(name))
+                        .findAny()
+                        .orElseThrow();
+        return resource.at("/status/observedGeneration").equals(resource.at("/metadata/generation"))
+                ? resource.path("status")
+                : MissingNode.getInstance();
+    }
+
+    /** Returns the cluster's name in etcd. */
+    String id() {
+        return status().path("clusterName").asText();
+    }
+
+    String primary() {
+        return status().path("primary").asText();
+    }
+
+    /** Returns a condition for the current spec as "status reason: message", or an empty string. */
+    String condition(String type) {
+        return describe(status(), type);
+    }
+
+    private static String describe(JsonNode status, String type) {
+        return status.path("conditions")
+                .valueStream()
+                .filter(one -> one.path("type").asText().equals(type))
+                .map(
+                        one ->
+                                one.path("status").asText()
+                                        + " "
+                                        + one.path("reason").asText()
+                                        + ": "
+                                        + one.path("message").asText())
+                .findAny()
+                .orElse("");
+    }
+
+    void awaitCondition(String type, String start) {
+        Kubectl.await(
+                "the condition %s of %s to be %s".formatted(type, name, start),
+                () -> condition(type).startsWith(start));
+    }
+
+    /**
+     * Waits until the current spec is applied, no change is in progress, and the cluster is
+     * healthy.
+     */
+    void awaitSettled() {
+        Kubectl.await(
+                name + " to be healthy",
+                () -> {
+                    JsonNode status = status();
+                    return status.path("summary").asText().equals("Healthy")
+                            && describe(status, "FailoverPossible").startsWith("True");
+                });
+    }
+
+    /**
+     * Ends the hold after a failover, which a slow test machine can also cause by itself, and waits
+     * until the cluster is healthy.
+     */
+    void awaitRecovered() {
+        Kubectl.await(
+                name + " to recover",
+                () -> {
+                    if (condition("Healthy").contains("on hold")) {
+                        ChartRelease.pgbaton("--cluster", id(), "release", "--ack");
+                    }
+                    return status().path("summary").asText().equals("Healthy");
+                });
+        awaitSettled();
+    }
+
+    /** Returns one value of a Secret of the cluster, such as {@code app}. */
+    String secret(String suffix, String key) {
+        String encoded =
+                kubectl.run(
+                        "get",
+                        "secret",
+                        name + "-" + suffix,
+                        "--output=go-template={{index .data \"" + key + "\"}}");
+        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+    }
+
+    /** Runs SQL through the pool, with the URI from the application's Secret. */
+    List<String> sql(String statement) {
+        return psql(primary(), secret("app", "uri"), statement);
+    }
+
+    /** Runs SQL with this connection string in a node's pod. */
+    List<String> psql(String node, String connection, String statement) {
+        return kubectl.run(
+                        "exec",
+                        node,
+                        "--",
+                        "psql",
+                        "--no-align",
+                        "--tuples-only",
+                        "--quiet",
+                        "--dbname=" + connection,
+                        "--command=" + statement)
+                .lines()
+                .toList();
+    }
+
+    /** Returns the UID of each of the cluster's pods. */
+    Map<String, String> podUids() {
+        return kubectl.list("pods", selector()).stream()
+                .collect(
+                        Collectors.toMap(
+                                pod -> pod.at("/metadata/name").asText(),
+                                pod -> pod.at("/metadata/uid").asText()));
+    }
+
+    /** Returns the PostgreSQL node on a Kubernetes node. */
+    String nodeOn(String host) {
+        return kubectl.pods(selector() + ",app.kubernetes.io/name=postgres").stream()
+                .filter(pod -> pod.node().equals(host))
+                .findAny()
+                .orElseThrow()
+                .name();
+    }
+
+    void switchOverTo(String node) {
+        if (!primary().equals(node)) {
+            Kubectl.await(
+                    "a switchover to " + node,
+                    () ->
+                            ChartRelease.pgbaton("--cluster", id(), "switchover", "--to", node)
+                                    .contains(node + " is primary"));
+            Kubectl.await(node + " to be reported as the primary", () -> primary().equals(node));
+            awaitSettled();
+        }
+    }
+}

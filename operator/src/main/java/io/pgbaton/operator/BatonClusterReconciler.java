@@ -1,0 +1,142 @@
+package io.pgbaton.operator;
+
+import io.fabric8.kubernetes.api.model.EventBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.operator.adapter.KubernetesObjects;
+import io.pgbaton.operator.cluster.ControlPlane;
+import io.pgbaton.operator.cluster.ManagedCluster;
+import io.pgbaton.operator.cluster.Teardown;
+import io.pgbaton.operator.resource.BatonCluster;
+import io.pgbaton.operator.resource.BatonClusterStatus;
+import io.pgbaton.operator.status.Observation;
+import io.pgbaton.operator.status.StatusEvents;
+import io.pgbaton.operator.status.StatusReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * The controller of BatonCluster resources. It polls, because most of a cluster's state is in etcd
+ * and on the health-monitors.
+ */
+@ControllerConfiguration(name = "batoncluster", finalizerName = "pgbaton.io/cluster")
+public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner<BatonCluster> {
+
+    private static final Logger LOG = Logger.getLogger(BatonClusterReconciler.class);
+    private static final Duration POLL = Duration.ofSeconds(5);
+
+    private final OperatorService service;
+    private final Map<String, ManagedCluster> byUid = new ConcurrentHashMap<>();
+
+    BatonClusterReconciler(OperatorService service) {
+        this.service = service;
+    }
+
+    @Override
+    public UpdateControl<BatonCluster> reconcile(
+            BatonCluster resource, Context<BatonCluster> context) {
+        ControlPlane plane = service.plane();
+        Instant now = plane.clock().instant();
+        Observation seen =
+                byUid.computeIfAbsent(
+                                resource.getMetadata().getUid(), _ -> new ManagedCluster(plane))
+                        .reconcile(resource);
+        BatonClusterStatus status = new StatusReport(seen).forResource(resource, now);
+        if (status.equals(resource.getStatus())) {
+            return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
+        }
+        StatusEvents.between(resource.getStatus(), status)
+                .forEach(notice -> publish(context.getClient(), resource, notice, now));
+        // The patch has nothing but the status, so the operator never owns a field of the spec.
+        BatonCluster patch = new BatonCluster();
+        patch.setMetadata(
+                new ObjectMetaBuilder()
+                        .withNamespace(resource.getMetadata().getNamespace())
+                        .withName(resource.getMetadata().getName())
+                        .build());
+        patch.setStatus(status);
+        return UpdateControl.patchStatus(patch).rescheduleAfter(POLL);
+    }
+
+    /** Keeps polling after an error. The default retries would end after a few attempts. */
+    @Override
+    public ErrorStatusUpdateControl<BatonCluster> updateErrorStatus(
+            BatonCluster resource, Context<BatonCluster> context, Exception e) {
+        LOG.warnf(
+                "reconciliation failed namespace=%s name=%s cause=%s",
+                resource.getMetadata().getNamespace(),
+                resource.getMetadata().getName(),
+                e.toString());
+        return ErrorStatusUpdateControl.<BatonCluster>noStatusUpdate().rescheduleAfter(POLL);
+    }
+
+    @Override
+    public DeleteControl cleanup(BatonCluster resource, Context<BatonCluster> context) {
+        byUid.remove(resource.getMetadata().getUid());
+        try {
+            if (new Teardown(service.plane(), resource).advance()) {
+                return DeleteControl.defaultDelete();
+            }
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(Duration.ofSeconds(1));
+        } catch (StoreUnavailable | KubernetesClientException e) {
+            LOG.warnf(
+                    "deletion is delayed namespace=%s name=%s cause=%s",
+                    resource.getMetadata().getNamespace(),
+                    resource.getMetadata().getName(),
+                    e.getMessage());
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(POLL);
+        }
+    }
+
+    private static void publish(
+            KubernetesClient client,
+            BatonCluster resource,
+            StatusEvents.Notice notice,
+            Instant now) {
+        ObjectMeta metadata = resource.getMetadata();
+        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        try {
+            client.resource(
+                            new EventBuilder()
+                                    .withNewMetadata()
+                                    .withNamespace(metadata.getNamespace())
+                                    .withName(metadata.getName() + "." + UUID.randomUUID())
+                                    .endMetadata()
+                                    .withNewInvolvedObject()
+                                    .withApiVersion(resource.getApiVersion())
+                                    .withKind(resource.getKind())
+                                    .withNamespace(metadata.getNamespace())
+                                    .withName(metadata.getName())
+                                    .withUid(metadata.getUid())
+                                    .endInvolvedObject()
+                                    .withType(notice.warning() ? "Warning" : "Normal")
+                                    .withReason(notice.reason())
+                                    .withMessage(notice.message())
+                                    .withFirstTimestamp(time)
+                                    .withLastTimestamp(time)
+                                    .withCount(1)
+                                    .withNewSource("pgbaton-operator", null)
+                                    .build())
+                    .create();
+        } catch (KubernetesClientException e) {
+            LOG.warnf(
+                    "cannot create an event namespace=%s name=%s cause=%s",
+                    metadata.getNamespace(), metadata.getName(), KubernetesObjects.message(e));
+        }
+    }
+}

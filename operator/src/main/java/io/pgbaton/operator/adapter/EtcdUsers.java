@@ -1,0 +1,72 @@
+package io.pgbaton.operator.adapter;
+
+import io.pgbaton.cluster.store.Configurator;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.connect.etcd.EtcdAccounts;
+import io.pgbaton.connect.etcd.EtcdAccounts.Grant;
+import io.pgbaton.operations.audit.AuditKeys;
+import io.pgbaton.operator.objects.Names;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Defines who may access which keys in etcd (docs/decisions/0136). */
+public record EtcdUsers(EtcdAccounts accounts) {
+
+    /** The operator's user. */
+    public static final String OPERATOR = "root";
+
+    /** The user of the etcd members, which add a member again after it has lost its volume. */
+    public static final String MEMBERS = "pgbaton-etcd";
+
+    /** The user of the shared services. */
+    public static final String SERVICES = "pgbaton-services";
+
+    public void ensureControlPlane() {
+        accounts.ensureAdministrator(MEMBERS);
+        accounts.ensureUser(SERVICES, List.of(writeBelow("/pgbaton/")));
+        accounts.enableAuthentication();
+    }
+
+    /**
+     * Creates the users of a cluster's pods. They cannot write the cluster file, which names the
+     * files whose passwords the shared services send.
+     */
+    public void ensureCluster(Names names) {
+        // Without authentication, a pod's certificate would give it access to all keys.
+        ensureControlPlane();
+        String cluster = names.cluster();
+        String own = Key.clusterPrefix(cluster);
+        // Every client reads the key Key.ROOT to check that etcd has a quorum.
+        List<Grant> reads = List.of(new Grant(Key.ROOT, false, false), new Grant(own, true, false));
+        Stream<Grant> nodes =
+                Stream.of(
+                        writeBelow(Key.rejoinsPrefix(cluster)),
+                        writeBelow(Key.startToken(cluster, "").path()),
+                        writeBelow(Key.restoredPrefix(cluster)),
+                        writeBelow(Key.upgradedPrefix(cluster)),
+                        // A primary whose pod is stopped requests a switchover, which is audited.
+                        new Grant(Key.switchover(cluster).path(), false, true),
+                        writeBelow(AuditKeys.ENTRIES + cluster + "/"),
+                        writeBelow(AuditKeys.QUEUE + cluster + "/"));
+        Stream<Grant> pools =
+                Stream.of(
+                                Key.poolsPrefix(cluster),
+                                Key.pausesPrefix(cluster),
+                                Key.poolClaim(cluster, "").path(),
+                                Key.byHand(cluster, "").path(),
+                                Key.configurator(Configurator.idPrefix(cluster)).path(),
+                                Key.knownConfigurator(Configurator.idPrefix(cluster)).path())
+                        .map(EtcdUsers::writeBelow);
+        accounts.ensureUser(names.nodeUser(), Stream.concat(reads.stream(), nodes).toList());
+        accounts.ensureUser(names.poolUser(), Stream.concat(reads.stream(), pools).toList());
+    }
+
+    public void deleteCluster(Names names) {
+        accounts.deleteUser(names.nodeUser());
+        accounts.deleteUser(names.poolUser());
+    }
+
+    private static Grant writeBelow(String prefix) {
+        return new Grant(prefix, true, true);
+    }
+}

@@ -1,0 +1,120 @@
+package io.pgbaton.operator.adapter;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.pgbaton.operator.objects.Digest;
+import io.pgbaton.operator.objects.SecretData;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes objects through the Kubernetes API, and never changes one that the operator has not
+ * created.
+ */
+public record KubernetesObjects(KubernetesClient client) {
+
+    /** The annotation with the hash of what the operator applied last. */
+    private static final String APPLIED = "pgbaton.io/applied";
+
+    /**
+     * Returns the existing object of that kind and name.
+     *
+     * @throws NotAccepted if it lacks the wanted object's labels, and so belongs to something else
+     */
+    public <T extends HasMetadata> Optional<T> findOwn(T wanted) {
+        T found = client.resource(wanted).get();
+        if (found != null
+                && !found.getMetadata()
+                        .getLabels()
+                        .entrySet()
+                        .containsAll(wanted.getMetadata().getLabels().entrySet())) {
+            throw new NotAccepted(
+                    "NameConflict",
+                    "%s %s/%s exists and was not created for this cluster; delete it, or give the cluster another name"
+                            .formatted(
+                                    wanted.getKind(),
+                                    wanted.getMetadata().getNamespace(),
+                                    wanted.getMetadata().getName()));
+        }
+        return Optional.ofNullable(found);
+    }
+
+    /**
+     * Applies an object, unless the same one was applied before. Applying it again would undo the
+     * coordinator's change to the selector of a Service.
+     */
+    public void apply(HasMetadata wanted) {
+        String hash = Digest.ofJson(wanted);
+        if (findOwn(wanted)
+                .filter(found -> hash.equals(found.getMetadata().getAnnotations().get(APPLIED)))
+                .isEmpty()) {
+            wanted.getMetadata().setAnnotations(Map.of(APPLIED, hash));
+            client.resource(wanted).fieldManager("pgbaton").forceConflicts().serverSideApply();
+        }
+    }
+
+    /** Returns the values of a Secret, or none if it does not exist. */
+    public Map<String, String> secretValues(ObjectMeta metadata) {
+        return findOwn(SecretData.secret(metadata, Map.of()))
+                .map(SecretData::values)
+                .orElse(Map.of());
+    }
+
+    /**
+     * Replaces the values of a Secret with the result of a function of them. Fails if the Secret is
+     * changed concurrently, so that no generated key or password is overwritten.
+     *
+     * @return the new values
+     */
+    public Map<String, String> updateSecret(
+            ObjectMeta metadata, UnaryOperator<Map<String, String>> change) {
+        Optional<Secret> existing = findOwn(SecretData.secret(metadata, Map.of()));
+        Map<String, String> values =
+                change.apply(existing.map(SecretData::values).orElse(Map.of()));
+        Secret wanted = SecretData.secret(metadata, values);
+        if (existing.isEmpty()) {
+            client.resource(wanted).create();
+        } else if (!existing.get().getData().equals(wanted.getData())
+                || !existing.get()
+                        .getMetadata()
+                        .getOwnerReferences()
+                        .equals(metadata.getOwnerReferences())) {
+            client.resource(
+                            existing.get()
+                                    .edit()
+                                    .withData(wanted.getData())
+                                    .editMetadata()
+                                    .withOwnerReferences(metadata.getOwnerReferences())
+                                    .endMetadata()
+                                    .build())
+                    .update();
+        }
+        return values;
+    }
+
+    public List<Pod> pods(String namespace, Map<String, String> labels) {
+        return client.pods().inNamespace(namespace).withLabels(labels).list().getItems();
+    }
+
+    /** Applies a JSON merge patch. */
+    public void patch(HasMetadata object, Map<String, ?> changes) {
+        client.resource(object)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        new ObjectMapper().valueToTree(changes).toString());
+    }
+
+    /** Returns the API server's explanation of a failed request. */
+    public static String message(KubernetesClientException e) {
+        return String.valueOf(e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+    }
+}

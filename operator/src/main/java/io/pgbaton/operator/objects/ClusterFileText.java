@@ -1,0 +1,113 @@
+package io.pgbaton.operator.objects;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.pgbaton.operator.resource.BatonClusterSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Writes the cluster file of a resource. All hosts and paths come from the operator, and the file
+ * names no command.
+ */
+public final class ClusterFileText {
+
+    private static final Map<String, String> TLS =
+            Map.of("sslmode", "verify-full", "sslrootcert", Pods.TLS + "/ca.crt");
+
+    private ClusterFileText() {}
+
+    public static String of(Blueprint blueprint) {
+        Names names = blueprint.names();
+        BatonClusterSpec wanted = blueprint.spec();
+        Map<String, Object> failover = new TreeMap<>(wanted.failover());
+        failover.put("vantages", Installation.VANTAGES);
+        Map<String, Object> spec = new LinkedHashMap<>();
+        spec.put("engine", "streaming");
+        spec.put(
+                "nodes",
+                IntStream.range(0, wanted.nodes())
+                        .mapToObj(names::node)
+                        .map(node -> Map.of("name", node, "host", names.host(node)))
+                        .toList());
+        spec.put(
+                "credentials",
+                Map.of(
+                        "control", login(names, Roles.CONTROL),
+                        "monitor", login(names, Roles.MONITOR),
+                        "replication",
+                                Map.of(
+                                        "user",
+                                        Roles.REPLICATION,
+                                        "passFile",
+                                        "/run/pgbaton/pgpass",
+                                        "options",
+                                        TLS)));
+        spec.put("failover", failover);
+        spec.put("rejoin", Map.of("reclone", "automatic"));
+        spec.put(
+                "pools",
+                IntStream.range(0, wanted.pools())
+                        .mapToObj(number -> pool(names, number, wanted.database()))
+                        .toList());
+        Map.of(
+                        "durability",
+                        wanted.durability(),
+                        "reads",
+                        wanted.reads(),
+                        "parameters",
+                        wanted.parameters())
+                .forEach(
+                        (key, section) -> {
+                            if (!section.isEmpty()) {
+                                spec.put(key, section);
+                            }
+                        });
+        Map<String, Object> file =
+                Map.of(
+                        "apiVersion",
+                        "pgbaton.io/v1",
+                        "kind",
+                        "Cluster",
+                        "metadata",
+                        Map.of("name", names.cluster()),
+                        "spec",
+                        spec);
+        try {
+            return new YAMLMapper()
+                    .writer()
+                    .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                    .without(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+                    .without(YAMLGenerator.Feature.SPLIT_LINES)
+                    .writeValueAsString(file);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(
+                    "cannot write the cluster file of " + names.cluster(), e);
+        }
+    }
+
+    private static Map<String, Object> pool(Names names, int number, String database) {
+        return Map.of(
+                "name", names.pool(number),
+                "type", "pgbouncer",
+                "admin", names.poolHost(number) + ":6432",
+                "databases", List.of(database),
+                "fragment", names.fragment(),
+                "credentials", login(names, Roles.POOL_ADMIN));
+    }
+
+    private static Map<String, Object> login(Names names, String role) {
+        return Map.of(
+                "user",
+                role,
+                "passwordFile",
+                Pods.PASSWORDS + "/" + names.passwordFile(role),
+                "options",
+                TLS);
+    }
+}

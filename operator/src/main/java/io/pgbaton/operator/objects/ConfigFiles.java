@@ -1,0 +1,52 @@
+package io.pgbaton.operator.objects;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Builds the ConfigMaps with the servers' configuration files, from those in k8s/base. */
+public final class ConfigFiles {
+
+    static final String POSTGRES = "postgres";
+    static final String PGBOUNCER = "pgbouncer";
+
+    private ConfigFiles() {}
+
+    public static List<ConfigMap> of(Blueprint blueprint) {
+        Names names = blueprint.names();
+        String postgres = base("postgresql.conf").replaceAll("(?m)^archive_.*\n", "");
+        String pgbouncer =
+                base("pgbouncer.ini")
+                        .replace("/run/pgbouncer/databases.ini", names.fragment())
+                        .replace("admin_users = pgbaton", "admin_users = " + Roles.POOL_ADMIN);
+        return List.of(
+                configMap(
+                        blueprint,
+                        POSTGRES,
+                        Map.of("postgresql.conf", postgres, "pg_hba.conf", base("pg_hba.conf"))),
+                configMap(blueprint, PGBOUNCER, Map.of("pgbouncer.ini", pgbouncer)));
+    }
+
+    private static ConfigMap configMap(
+            Blueprint blueprint, String suffix, Map<String, String> files) {
+        return new ConfigMapBuilder()
+                .withMetadata(blueprint.owned(blueprint.names().object(suffix)))
+                .withData(files)
+                .build();
+    }
+
+    private static String base(String name) {
+        try (InputStream in =
+                Objects.requireNonNull(ConfigFiles.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.pgbaton.operator.objects;
+
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PodDNSConfigOption;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.pgbaton.operator.resource.BatonClusterSpec;
+import java.util.List;
+
+/** The parts that the pods of the nodes and of the pools have in common. */
+public final class Pods {
+
+    /**
+     * The annotation with a hash of those fields of the resource that need a new pod. The operator
+     * restarts a pod only if this differs, so a new version of the operator restarts none.
+     */
+    public static final String SPEC_HASH = "pgbaton.io/spec-hash";
+
+    static final String TLS = "/run/secrets/tls";
+    static final String PASSWORDS = "/run/secrets/pgbaton";
+
+    private static final long POSTGRES_USER = 999;
+    private static final int OWNER_READS = 0400;
+
+    private Pods() {}
+
+    /**
+     * Returns a StatefulSet that replaces no pod by itself, because it does not know which one is
+     * the primary.
+     */
+    static StatefulSetBuilder statefulSet(
+            Blueprint blueprint,
+            String name,
+            String component,
+            int replicas,
+            PodSpec pod,
+            List<?> restartOnChangeOf) {
+        Names names = blueprint.names();
+        BatonClusterSpec spec = blueprint.spec();
+        String hash =
+                Digest.ofJson(
+                        List.of(
+                                restartOnChangeOf,
+                                spec.nodeSelector(),
+                                spec.tolerations(),
+                                blueprint.resource().restartMark()));
+        return new StatefulSetBuilder()
+                .withMetadata(blueprint.owned(name))
+                .withNewSpec()
+                .withReplicas(replicas)
+                .withPodManagementPolicy("Parallel")
+                .withNewUpdateStrategy()
+                .withType("OnDelete")
+                .endUpdateStrategy()
+                .withSelector(selector(names, component))
+                .withNewTemplate()
+                .withNewMetadata()
+                .addToLabels(names.labels())
+                .addToLabels(names.selector(component))
+                .addToAnnotations(SPEC_HASH, hash)
+                .endMetadata()
+                .withSpec(pod)
+                .endTemplate()
+                .endSpec();
+    }
+
+    static PodSpecBuilder pod(Blueprint blueprint, String component) {
+        LabelSelector own = selector(blueprint.names(), component);
+        return new PodSpecBuilder()
+                .withEnableServiceLinks(false)
+                .withAutomountServiceAccountToken(false)
+                .withImagePullSecrets(
+                        blueprint.installation().pullSecrets().stream()
+                                .map(LocalObjectReference::new)
+                                .toList())
+                .withNodeSelector(blueprint.spec().nodeSelector())
+                .withTolerations(blueprint.spec().tolerations())
+                .withTopologySpreadConstraints(
+                        spread("kubernetes.io/hostname", "DoNotSchedule", own),
+                        spread("topology.kubernetes.io/zone", "ScheduleAnyway", own))
+                .withNewSecurityContext()
+                .withRunAsNonRoot(true)
+                .withRunAsUser(POSTGRES_USER)
+                .withRunAsGroup(POSTGRES_USER)
+                .withFsGroup(POSTGRES_USER)
+                .withFsGroupChangePolicy("OnRootMismatch")
+                .withNewSeccompProfile()
+                .withType("RuntimeDefault")
+                .endSeccompProfile()
+                .endSecurityContext()
+                // A DNS pod on a failed host receives queries for about 50 s. By default each would
+                // block for 10 s.
+                .withNewDnsConfig()
+                .withOptions(
+                        new PodDNSConfigOption("timeout", "1"),
+                        new PodDNSConfigOption("attempts", "2"),
+                        new PodDNSConfigOption("no-tld-query", null))
+                .endDnsConfig();
+    }
+
+    static LabelSelector selector(Names names, String component) {
+        return new LabelSelectorBuilder().withMatchLabels(names.selector(component)).build();
+    }
+
+    private static TopologySpreadConstraint spread(
+            String key, String otherwise, LabelSelector selector) {
+        return new TopologySpreadConstraintBuilder()
+                .withTopologyKey(key)
+                .withMaxSkew(1)
+                .withWhenUnsatisfiable(otherwise)
+                .withNodeTaintsPolicy("Honor")
+                .withLabelSelector(selector)
+                .build();
+    }
+
+    static ContainerBuilder container(Blueprint blueprint, String name, String image) {
+        return new ContainerBuilder()
+                .withName(name)
+                .withImage(image)
+                .withImagePullPolicy(blueprint.installation().pullPolicy())
+                .withNewSecurityContext()
+                .withAllowPrivilegeEscalation(false)
+                .withReadOnlyRootFilesystem(true)
+                .withNewCapabilities()
+                .withDrop("ALL")
+                .endCapabilities()
+                .endSecurityContext();
+    }
+
+    /** Returns the settings with which pgbaton's command or a service connects to etcd. */
+    static List<EnvVar> etcdSettings(Installation installation) {
+        return List.of(
+                variable("PGBATON_ETCD_ENDPOINTS", String.join(",", installation.etcd())),
+                variable("PGBATON_ETCD_TLS_AUTHORITY", TLS + "/ca.crt"),
+                variable("PGBATON_ETCD_TLS_CERTIFICATE", TLS + "/tls.crt"),
+                variable("PGBATON_ETCD_TLS_KEY", TLS + "/tls.key"),
+                variable("XDG_CACHE_HOME", "/tmp/cache"));
+    }
+
+    static EnvVar variable(String name, String value) {
+        return new EnvVar(name, value, null);
+    }
+
+    static ResourceRequirements resources(Quantity cpu, Quantity memory, Quantity memoryLimit) {
+        return new ResourceRequirementsBuilder()
+                .addToRequests("cpu", cpu)
+                .addToRequests("memory", memory)
+                .addToLimits("memory", memoryLimit)
+                .build();
+    }
+
+    static Probe command(int timeoutSeconds, String... words) {
+        return new ProbeBuilder()
+                .withNewExec()
+                .withCommand(words)
+                .endExec()
+                .withPeriodSeconds(5)
+                .withTimeoutSeconds(timeoutSeconds)
+                .build();
+    }
+
+    static VolumeMount mount(String volume, String path) {
+        return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
+    }
+
+    /** Returns a volume with the given keys of a Secret, or with all of them if none is given. */
+    static Volume secret(String volume, String secret, List<KeyToPath> items) {
+        return new VolumeBuilder()
+                .withName(volume)
+                .withNewSecret()
+                .withSecretName(secret)
+                .withDefaultMode(OWNER_READS)
+                .withItems(items)
+                .endSecret()
+                .build();
+    }
+
+    static KeyToPath file(String key, String path) {
+        return new KeyToPath(key, null, path);
+    }
+
+    static Volume configMap(String volume, String name) {
+        return new VolumeBuilder()
+                .withName(volume)
+                .withNewConfigMap()
+                .withName(name)
+                .endConfigMap()
+                .build();
+    }
+
+    static Volume onDisk(String volume) {
+        return new VolumeBuilder().withName(volume).withNewEmptyDir().endEmptyDir().build();
+    }
+
+    static Volume inMemory(String volume) {
+        return new VolumeBuilder()
+                .withName(volume)
+                .withNewEmptyDir()
+                .withMedium("Memory")
+                .endEmptyDir()
+                .build();
+    }
+}

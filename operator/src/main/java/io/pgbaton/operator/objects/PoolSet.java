@@ -1,0 +1,183 @@
+package io.pgbaton.operator.objects;
+
+import static io.pgbaton.operator.objects.Pods.file;
+import static io.pgbaton.operator.objects.Pods.mount;
+import static io.pgbaton.operator.objects.Pods.secret;
+import static io.pgbaton.operator.objects.Pods.variable;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.ProbeBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the StatefulSet of a cluster's PgBouncers, each with a pool-configurator. */
+public final class PoolSet {
+
+    private static final long SHUTDOWN_SECONDS = 60;
+    private static final int CONFIGURATOR_PORT = 8083;
+
+    private PoolSet() {}
+
+    public static StatefulSet of(Blueprint blueprint) {
+        Names names = blueprint.names();
+        return Pods.statefulSet(
+                        blueprint,
+                        names.pools(),
+                        Names.PGBOUNCER,
+                        blueprint.spec().pools(),
+                        pod(blueprint),
+                        List.of())
+                .editSpec()
+                .withServiceName(names.pools())
+                .editTemplate()
+                // With these, the coordinator removes a failed pool from the Service.
+                .editMetadata()
+                .addToLabels("pgbaton.io/accepts-clients", "yes")
+                .addToAnnotations("pgbaton.io/service", names.object(Services.READ_WRITE))
+                .endMetadata()
+                .endTemplate()
+                .endSpec()
+                .build();
+    }
+
+    private static PodSpec pod(Blueprint blueprint) {
+        Names names = blueprint.names();
+        String passwords = names.object(Secrets.PASSWORDS);
+        return Pods.pod(blueprint, Names.PGBOUNCER)
+                .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
+                .withInitContainers(configurator(blueprint))
+                .withContainers(pgbouncer(blueprint))
+                .withVolumes(
+                        secret(
+                                "passwords",
+                                passwords,
+                                users().map(role -> file(role, role)).toList()),
+                        secret(
+                                "console",
+                                passwords,
+                                List.of(
+                                        file(
+                                                Roles.POOL_ADMIN,
+                                                names.passwordFile(Roles.POOL_ADMIN)),
+                                        file(Roles.TOKEN, Roles.TOKEN))),
+                        secret("tls", names.object(Secrets.POOL_TLS), List.of()),
+                        Pods.configMap("configuration", names.object(ConfigFiles.PGBOUNCER)),
+                        Pods.onDisk("databases"),
+                        Pods.inMemory("private"),
+                        Pods.onDisk("tmp"))
+                .build();
+    }
+
+    private static Stream<String> users() {
+        return Stream.of(Roles.APPLICATION, Roles.MONITOR, Roles.POOL_ADMIN);
+    }
+
+    /** A sidecar container: it starts before PgBouncer and stops after it. */
+    private static Container configurator(Blueprint blueprint) {
+        return Pods.container(
+                        blueprint,
+                        "pool-configurator",
+                        blueprint.installation().image("pgbaton", null))
+                .withRestartPolicy("Always")
+                .withArgs("pool-configurator")
+                .withEnv(Pods.etcdSettings(blueprint.installation()))
+                .addToEnv(
+                        podName("PGBATON_INSTANCE"),
+                        podName("PGBATON_POOLS"),
+                        variable("PGBATON_ONLY_CLUSTER", blueprint.names().cluster()),
+                        variable("PGBATON_HOSTS_FILE", "/run/pgbouncer/hosts"),
+                        variable("QUARKUS_HTTP_HOST", "0.0.0.0"),
+                        variable("PGBATON_HTTP_TLS_CERTIFICATE", Pods.TLS + "/tls.crt"),
+                        variable("PGBATON_HTTP_TLS_KEY", Pods.TLS + "/tls.key"),
+                        variable("PGBATON_HTTP_TOKEN_FILE", Pods.PASSWORDS + "/" + Roles.TOKEN))
+                .addNewPort()
+                .withName("http")
+                .withContainerPort(CONFIGURATOR_PORT)
+                .endPort()
+                .withStartupProbe(live(2, 300))
+                // A restart would slow a busy host down further, so only five minutes without an
+                // answer cause one.
+                .withLivenessProbe(live(30, 10))
+                .withResources(
+                        Pods.resources(
+                                new Quantity("50m"), new Quantity("192Mi"), new Quantity("384Mi")))
+                .withVolumeMounts(
+                        mount("console", Pods.PASSWORDS),
+                        mount("tls", Pods.TLS),
+                        mount("databases", "/run/pgbouncer"),
+                        mount("tmp", "/tmp"))
+                .build();
+    }
+
+    private static Container pgbouncer(Blueprint blueprint) {
+        String fragment = blueprint.names().fragment();
+        return Pods.container(
+                        blueprint,
+                        Names.PGBOUNCER,
+                        blueprint.installation().image("pgbouncer", null))
+                .withEnv(
+                        variable("PGBOUNCER_USERS", users().collect(Collectors.joining(" "))),
+                        variable("PGBOUNCER_FRAGMENT", fragment))
+                .addNewPort()
+                .withName("pgbouncer")
+                .withContainerPort(Services.POOL_PORT)
+                .endPort()
+                // The pod stays ready during an etcd outage, so it keeps its clients.
+                .withReadinessProbe(Pods.command(10, "grep", "--quiet", "host=", fragment))
+                // Wait until the Service sends new clients to other pods.
+                .withNewLifecycle()
+                .withNewPreStop()
+                .withNewExec()
+                .withCommand("sleep", "3")
+                .endExec()
+                .endPreStop()
+                .endLifecycle()
+                .withResources(
+                        Pods.resources(
+                                new Quantity("50m"), new Quantity("32Mi"), new Quantity("256Mi")))
+                .withVolumeMounts(
+                        mount("configuration", "/etc/pgbaton"),
+                        mount("passwords", Pods.PASSWORDS),
+                        mount("tls", Pods.TLS),
+                        mount("databases", "/run/pgbouncer"),
+                        mount("private", "/run/pgbaton"))
+                // The configurator keeps the nodes' addresses in this file, so that a failover
+                // needs no DNS answer.
+                .addNewVolumeMount()
+                .withName("databases")
+                .withMountPath("/etc/hosts")
+                .withSubPath("hosts")
+                .withReadOnly(true)
+                .endVolumeMount()
+                .build();
+    }
+
+    private static EnvVar podName(String variable) {
+        return new EnvVarBuilder()
+                .withName(variable)
+                .withNewValueFrom()
+                .withNewFieldRef("v1", "metadata.name")
+                .endValueFrom()
+                .build();
+    }
+
+    private static Probe live(int periodSeconds, int failures) {
+        return new ProbeBuilder()
+                .withNewHttpGet()
+                .withPath("/q/health/live")
+                .withNewPort("http")
+                .withScheme("HTTPS")
+                .endHttpGet()
+                .withPeriodSeconds(periodSeconds)
+                .withTimeoutSeconds(30)
+                .withFailureThreshold(failures)
+                .build();
+    }
+}

@@ -1,0 +1,70 @@
+package io.pgbaton.operator.status;
+
+import io.pgbaton.operator.resource.BatonClusterStatus;
+import io.pgbaton.operator.resource.BatonClusterStatus.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Derives Kubernetes events from a change of a resource's status. */
+public final class StatusEvents {
+
+    /** The conditions whose status True is the normal state. */
+    private static final Set<String> NORMALLY_TRUE =
+            Set.of(
+                    StatusReport.ACCEPTED,
+                    StatusReport.READY,
+                    StatusReport.HEALTHY,
+                    StatusReport.FAILOVER_POSSIBLE);
+
+    /** One event. */
+    public record Notice(boolean warning, String reason, String message) {}
+
+    private StatusEvents() {}
+
+    public static List<Notice> between(
+            @Nullable BatonClusterStatus before, BatonClusterStatus after) {
+        List<Notice> notices = new ArrayList<>();
+        if (before == null) {
+            return after
+                    .condition(StatusReport.ACCEPTED)
+                    .filter(accepted -> accepted.status().equals("False"))
+                    .map(StatusEvents::notice)
+                    .stream()
+                    .toList();
+        }
+        if (before.primary() != null
+                && after.primary() != null
+                && !after.primary().equals(before.primary())) {
+            notices.add(
+                    new Notice(
+                            false,
+                            "PrimaryChanged",
+                            after.primary()
+                                    + " has replaced "
+                                    + before.primary()
+                                    + " as the primary."));
+        }
+        after.conditions().stream()
+                .filter(
+                        now ->
+                                before.condition(now.type())
+                                        .filter(
+                                                old ->
+                                                        old.status().equals(now.status())
+                                                                && old.reason()
+                                                                        .equals(now.reason()))
+                                        .isEmpty())
+                .map(StatusEvents::notice)
+                .forEach(notices::add);
+        return notices;
+    }
+
+    private static Notice notice(Condition condition) {
+        return new Notice(
+                NORMALLY_TRUE.contains(condition.type()) && !condition.status().equals("True"),
+                condition.reason(),
+                condition.type() + " is " + condition.status() + ": " + condition.message());
+    }
+}

@@ -1,0 +1,59 @@
+package io.pgbaton.operator.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The API server drops a field that the CRD lacks, and the operator ignores one that its record
+ * lacks.
+ */
+class SchemaTest {
+
+    @Test
+    void shouldDescribeTheFieldsOfTheRecords() {
+        assertThat(fields("/properties/spec"))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(
+                                        components(BatonClusterSpec.class).stream(),
+                                        Stream.of("postgres"))
+                                .toList());
+        assertThat(fields("/properties/spec/properties/storage"))
+                .containsExactlyInAnyOrderElementsOf(components(BatonClusterSpec.Storage.class));
+        assertThat(fields("/properties/spec/properties/resources"))
+                .containsExactlyInAnyOrderElementsOf(components(BatonClusterSpec.Resources.class));
+        assertThat(fields("/properties/status"))
+                .containsExactlyInAnyOrderElementsOf(components(BatonClusterStatus.class));
+        assertThat(fields("/properties/status/properties/conditions/items"))
+                .containsExactlyInAnyOrderElementsOf(
+                        components(BatonClusterStatus.Condition.class));
+    }
+
+    @Test
+    void shouldAllowNoMorePodsThanTheCertificatesName() {
+        for (String field : List.of("nodes", "pools")) {
+            assertThat(
+                            Resources.schema()
+                                    .at("/properties/spec/properties/" + field + "/maximum")
+                                    .asInt())
+                    .isBetween(1, BatonClusterSpec.MOST_PODS);
+        }
+    }
+
+    private static List<String> fields(String pointer) {
+        return Resources.schema()
+                .at(pointer + "/properties")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static List<String> components(Class<?> type) {
+        return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+    }
+}
