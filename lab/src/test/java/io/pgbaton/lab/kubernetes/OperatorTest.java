@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
@@ -305,6 +307,7 @@ class OperatorTest {
 
     @Test
     @Order(10)
+    @Timeout(value = 25, unit = TimeUnit.MINUTES) // Four switchovers and recoveries on two cores.
     void shouldFailOverFourPrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
         // Given
         Kubectl.Pod gateway = SYSTEM.pods("app.kubernetes.io/name=gateway").getFirst();
