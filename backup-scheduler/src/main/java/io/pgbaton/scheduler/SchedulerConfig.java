@@ -5,6 +5,7 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Settings of the backup-scheduler process. The backups themselves are configured in the cluster
@@ -19,6 +20,19 @@ public interface SchedulerConfig {
      */
     @WithDefault("scheduler-1")
     String instance();
+
+    /**
+     * Returns the only cluster that this scheduler reads from etcd; the default is all clusters.
+     * Set this if its etcd user may not read the keys of other clusters.
+     */
+    Optional<String> onlyCluster();
+
+    /**
+     * Returns whether a new cluster, or one whose repository has no backup, is backed up at once
+     * instead of at the next scheduled time.
+     */
+    @WithDefault("false")
+    boolean immediateFirstBackup();
 
     /** Returns the connection settings for etcd. */
     Etcd etcd();

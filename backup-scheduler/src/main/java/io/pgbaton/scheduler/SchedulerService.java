@@ -26,6 +26,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,11 @@ public class SchedulerService {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
         EventPublisher publisher =
                 new EventPublisher(kafka, "/pgbaton/backup-scheduler/" + config.instance());
-        ClusterFeed views = new ClusterFeed(opened, ClusterHosts.cachingListener(this::accept));
+        Consumer<ClusterView> listener = ClusterHosts.cachingListener(this::accept);
+        ClusterFeed views =
+                config.onlyCluster()
+                        .map(cluster -> ClusterFeed.ofCluster(opened, cluster, listener))
+                        .orElseGet(() -> new ClusterFeed(opened, listener));
         store = opened;
         events = publisher;
         feed = views;
@@ -130,6 +135,7 @@ public class SchedulerService {
                 new AlertBoard(opened, cluster, fence, publisher::publish),
                 publisher::publish,
                 config.drill().folder(),
+                config.immediateFirstBackup(),
                 Clock.systemUTC());
     }
 }

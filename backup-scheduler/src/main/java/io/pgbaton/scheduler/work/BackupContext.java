@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  *
  * @param events receives the result of each run
  * @param drills a directory with free space for a copy of the whole cluster
+ * @param immediateFirstBackup whether the first backup is taken without waiting for the schedule
  */
 public record BackupContext(
         String cluster,
@@ -24,6 +25,7 @@ public record BackupContext(
         AlertBoard alerts,
         Consumer<Event> events,
         Path drills,
+        boolean immediateFirstBackup,
         InstantSource clock) {
 
     /** The timeout for each response from a node. */

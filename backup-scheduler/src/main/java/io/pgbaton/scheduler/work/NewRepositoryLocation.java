@@ -9,13 +9,14 @@ import io.pgbaton.cluster.store.Versioned;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a major upgrade has moved the cluster to a repository location that has no full
- * backup yet. Reports this only until a backup starts; if that backup fails, it is retried like any
- * other.
+ * Detects that the cluster has no full backup in its repository location yet, for example after a
+ * major upgrade. Reports this only until a backup starts; if that backup fails, it is retried like
+ * any other.
  */
 final class NewRepositoryLocation {
 
@@ -23,6 +24,8 @@ final class NewRepositoryLocation {
 
     private final Function<Backup, BackupTool> tools;
     private final InstantSource clock;
+    private final boolean immediate;
+    private final BooleanSupplier backedUp;
     private @Nullable Backup known;
     private boolean bare;
     private Instant next = Instant.MIN;
@@ -31,18 +34,25 @@ final class NewRepositoryLocation {
      * Creates the detector.
      *
      * @param tools creates the backup tool that reads a repository from this host
+     * @param immediate whether every location is checked, and not only one that a major upgrade has
+     *     moved the cluster to
+     * @param backedUp whether etcd records a successful backup; a cluster that was recreated from
+     *     its own backups has none
      */
-    NewRepositoryLocation(Function<Backup, BackupTool> tools, InstantSource clock) {
+    NewRepositoryLocation(
+            Function<Backup, BackupTool> tools,
+            InstantSource clock,
+            boolean immediate,
+            BooleanSupplier backedUp) {
         this.tools = tools;
         this.clock = clock;
+        this.immediate = immediate;
+        this.backedUp = backedUp;
     }
 
-    /**
-     * Returns whether a major upgrade has moved the cluster to a location that still needs its
-     * first full backup.
-     */
+    /** Returns whether a full backup is due now, regardless of the schedule. */
     boolean needsFirstBackup(Backup backup, @Nullable Versioned<MajorUpgrade> order) {
-        if (order == null || !order.value().moved()) {
+        if (!immediate && (order == null || !order.value().moved())) {
             return false;
         }
         if (!backup.equals(known) && !clock.instant().isBefore(next)) {
@@ -58,7 +68,9 @@ final class NewRepositoryLocation {
 
     private void look(Backup backup) {
         try {
-            bare = tools.apply(backup).list().stream().noneMatch(TakenBackup::full);
+            bare =
+                    tools.apply(backup).list().stream().noneMatch(TakenBackup::full)
+                            || (immediate && !backedUp.getAsBoolean());
             known = backup;
         } catch (BackupException e) {
             // ArchiveWatch reports an unreadable repository.

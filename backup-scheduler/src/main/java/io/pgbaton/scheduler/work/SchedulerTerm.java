@@ -40,8 +40,14 @@ final class SchedulerTerm implements Runnable {
     SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard fence) {
         this.context = context;
         this.view = view;
-        this.places = new NewRepositoryLocation(BackupTool::of, context.clock());
+
         this.runs = new StoredRuns(context.store(), context.cluster(), fence);
+        this.places =
+                new NewRepositoryLocation(
+                        BackupTool::of,
+                        context.clock(),
+                        context.immediateFirstBackup(),
+                        runs::hasSuccessfulBackup);
         jobs.put(RunKind.BACKUP, new BackupJob(context));
         jobs.put(RunKind.DRILL, new DrillJob(context));
     }

@@ -60,6 +60,10 @@ final class StoredRuns {
                 bare);
     }
 
+    boolean hasSuccessfulBackup() {
+        return store.get(BackupKeys.succeeded(cluster, RunKind.BACKUP)).isPresent();
+    }
+
     /** Stores the time from which the schedule applies. */
     void storeScheduleStart(RunKind kind, Instant from) {
         commit(

@@ -69,6 +69,7 @@ final class ArchivingCluster {
                         new AlertBoard(store, "orders", null, told::add),
                         told::add,
                         Path.of("/nowhere"),
+                        false,
                         InstantSource.fixed(NOON));
     }
 

@@ -14,9 +14,7 @@ class NewRepositoryLocationTest {
     private final ArchivingCluster cluster = new ArchivingCluster();
     private final Backup backup = Objects.requireNonNull(cluster.spec.backup());
     private final MemoryRepository repository = new MemoryRepository();
-    private final NewRepositoryLocation places =
-            new NewRepositoryLocation(
-                    any -> repository, InstantSource.fixed(ArchivingCluster.NOON));
+    private final NewRepositoryLocation places = detector(false, false);
 
     @Test
     void shouldReportANewLocationAsEmptyUntilABackupStarts() {
@@ -54,6 +52,27 @@ class NewRepositoryLocationTest {
 
         // Then
         assertThat(places.needsFirstBackup(backup, order(true))).isFalse();
+    }
+
+    @Test
+    void shouldRequestAnImmediateFirstBackupUnlessBothTheRepositoryAndEtcdHaveOne() {
+        // Given
+        assertThat(detector(true, true).needsFirstBackup(backup, null)).isTrue();
+
+        // When
+        repository.add("b0", true, null);
+
+        // Then
+        assertThat(detector(true, false).needsFirstBackup(backup, null)).isTrue();
+        assertThat(detector(true, true).needsFirstBackup(backup, null)).isFalse();
+    }
+
+    private NewRepositoryLocation detector(boolean immediate, boolean backedUp) {
+        return new NewRepositoryLocation(
+                _ -> repository,
+                InstantSource.fixed(ArchivingCluster.NOON),
+                immediate,
+                () -> backedUp);
     }
 
     private Versioned<MajorUpgrade> order(boolean moved) {
