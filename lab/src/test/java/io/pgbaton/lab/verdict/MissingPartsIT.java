@@ -88,6 +88,10 @@ class MissingPartsIT {
                         .map(node -> node.name())
                         .filter(node -> !node.equals(primary))
                         .toList();
+        // An earlier test's alerts outlast their cause by the resolve delay, and an alert that is
+        // still firing is not published again.
+        reports.awaitNotFiring("no-writes", LabClusterFile.CLUSTER);
+        standbys.forEach(standby -> reports.awaitNotFiring("standby-missing", standby));
 
         // When
         standbys.forEach(lab::kill);
@@ -98,6 +102,7 @@ class MissingPartsIT {
                 .startsWith("Writes are blocked waiting for a standby of " + primary)
                 .contains("start PostgreSQL on " + String.join(" or ", standbys));
         standbys.forEach(standby -> reports.awaitAlert("standby-missing", standby));
+        reports.discardEvents();
         standbys.forEach(lab::start);
         reports.awaitResolved("no-writes", LabClusterFile.CLUSTER);
         standbys.forEach(standby -> reports.awaitResolved("standby-missing", standby));

@@ -104,6 +104,17 @@ final class PgbatonReports implements AutoCloseable {
                                 && refused.nodes().equals(nodes));
     }
 
+    /** Discards the events received so far, so that only later ones satisfy a wait. */
+    void discardEvents() {
+        heard.clear();
+    }
+
+    /** Waits until the alert is not stored in etcd. */
+    void awaitNotFiring(String alert, String subject) {
+        var key = Key.alert(LabClusterFile.CLUSTER, alert, subject);
+        await().atMost(SOON).untilAsserted(() -> assertThat(etcd.get(key)).isEmpty());
+    }
+
     void awaitAlert(String alert, String node) {
         awaitTold(
                 event ->
