@@ -98,9 +98,17 @@ public class GatewayService {
         PageFeed feed = new PageFeed(this::compose);
         HttpPost post =
                 new HttpPost(clock, ANSWER_TIMEOUT, System.getenv(), config.page().orElse(null));
+        MonitorClient monitors = new MonitorClient(HttpAccess.of(own));
+        StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, clock);
         SenderElection sender =
                 new SenderElection(
-                        store, mirrored, post, clock, config.instance(), host + ":" + port);
+                        store,
+                        mirrored,
+                        statuses::unknownStatusAlerts,
+                        post,
+                        clock,
+                        config.instance(),
+                        host + ":" + port);
         mirrored.onChange(Key.ROOT, feed::signalChange);
         mirrored.onChange(Key.alertsPrefix(), sender::signalChange);
         mirrored.onChange(ReceiverKeys.declaredPrefix(), sender::signalChange);
@@ -110,8 +118,6 @@ public class GatewayService {
         storeAlarm = alarm;
         http = post;
         mirror = mirrored;
-        MonitorClient monitors = new MonitorClient(HttpAccess.of(own));
-        StatusBoard statuses = new StatusBoard(mirrored, monitors::fetch, clock);
         LagHistory history = new LagHistory(statuses::statuses);
         ClusterMetrics measures =
                 new ClusterMetrics(

@@ -2,6 +2,7 @@ package io.pgbaton.gateway.http;
 
 import io.pgbaton.gateway.GatewayService;
 import io.pgbaton.gateway.problem.Problem;
+import io.pgbaton.gateway.status.UnknownStatus;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.DefaultValue;
@@ -50,8 +51,13 @@ public class StandbyResource {
                     @QueryParam("lag")
                     @DefaultValue("9223372036854775807")
                     long lag) {
+        ClusterStatus status = clusters.cluster(name);
+        String unknown = UnknownStatus.explanation(status).orElse(null);
+        if (unknown != null) {
+            throw new Problem(503, "node is not available for reads", unknown);
+        }
         ClusterStatus.NodeLine line =
-                clusters.cluster(name).nodes().stream()
+                status.nodes().stream()
                         .filter(one -> one.node().equals(node))
                         .findFirst()
                         .orElseThrow(

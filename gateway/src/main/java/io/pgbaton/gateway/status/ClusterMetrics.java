@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Exports the data of {@code pgbaton status} as metrics. Every gateway exports all of them, so
  * queries should take the {@code max} over gateways. While etcd is unreachable, only that fact is
- * exported, because stale values would look current.
+ * exported, because stale values would look current. A cluster with an {@link UnknownStatus}
+ * exports only its alerts.
  */
 public final class ClusterMetrics implements AutoCloseable {
 
@@ -85,7 +86,7 @@ public final class ClusterMetrics implements AutoCloseable {
                 s ->
                         Optional.ofNullable(s.outlook()).stream()
                                 .flatMap(o -> one(s, failoverPossible(o))));
-        add(meters, "alert", s -> s.alerts().stream().map(alert -> row(s, alert)));
+        addForAllClusters(meters, "alert", s -> s.alerts().stream().map(alert -> row(s, alert)));
         add(meters, "node.up", s -> s.nodes().stream().map(n -> up(s, n)));
         add(
                 meters,
@@ -141,6 +142,16 @@ public final class ClusterMetrics implements AutoCloseable {
             MeterRegistry meters,
             String name,
             Function<ClusterStatus, Stream<? extends Row<?>>> rows) {
+        addForAllClusters(
+                meters,
+                name,
+                s -> UnknownStatus.explanation(s).isPresent() ? Stream.empty() : rows.apply(s));
+    }
+
+    private void addForAllClusters(
+            MeterRegistry meters,
+            String name,
+            Function<ClusterStatus, Stream<? extends Row<?>>> rows) {
         metrics.add(new Metric(MultiGauge.builder("pgbaton." + name).register(meters), rows));
     }
 
@@ -155,13 +166,24 @@ public final class ClusterMetrics implements AutoCloseable {
             List<ClusterStatus> all = storeAnswers.getAsBoolean() ? statuses.get() : List.of();
             for (Metric metric : metrics) {
                 List<Row<?>> rows = new ArrayList<>();
-                all.forEach(status -> metric.rows().apply(status).forEach(rows::add));
+                all.forEach(status -> rows.addAll(rowsOrNone(metric, status)));
                 metric.gauge().register(rows, true);
             }
         } catch (RuntimeException e) {
             LOG.infof(
                     "cannot update cluster metrics, keeping previous values cause=%s",
                     e.getMessage());
+        }
+    }
+
+    private static List<? extends Row<?>> rowsOrNone(Metric metric, ClusterStatus status) {
+        try {
+            return metric.rows().apply(status).toList();
+        } catch (RuntimeException e) {
+            LOG.infof(
+                    "cannot compute a metric, omitting it cluster=%s cause=%s",
+                    status.cluster(), e.getMessage());
+            return List.of();
         }
     }
 

@@ -85,7 +85,12 @@ public final class EtcdMirror implements AutoCloseable {
 
     /** Returns a read-only {@link Store} that is backed by this cache. */
     public Store view() {
-        return new MirroredStore(this, store);
+        return new MirroredStore(this, store, true);
+    }
+
+    /** Returns a {@link #view} that does not query the status of the etcd members. */
+    public Store viewWithoutMembers() {
+        return new MirroredStore(this, store, false);
     }
 
     @Override

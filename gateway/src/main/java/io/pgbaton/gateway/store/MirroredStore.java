@@ -14,8 +14,12 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only {@link Store} that serves keys from a {@link EtcdMirror}. */
-record MirroredStore(EtcdMirror mirror, Store store) implements Store {
+/**
+ * A read-only {@link Store} that serves keys from a {@link EtcdMirror}.
+ *
+ * @param queriesMembers whether {@link #members} queries etcd; if not, it returns no members
+ */
+record MirroredStore(EtcdMirror mirror, Store store, boolean queriesMembers) implements Store {
 
     @Override
     public <T> Optional<Versioned<T>> get(Key<T> key) {
@@ -30,7 +34,14 @@ record MirroredStore(EtcdMirror mirror, Store store) implements Store {
 
     @Override
     public <T> Versioned<T> read(RawEntry entry, Class<T> type) {
-        return store.read(entry, type);
+        try {
+            Versioned<T> parsed = store.read(entry, type);
+            StoredValues.requireComplete(parsed.value());
+            return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "invalid value in etcd key " + entry.path() + ": " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -40,7 +51,7 @@ record MirroredStore(EtcdMirror mirror, Store store) implements Store {
 
     @Override
     public List<StoreMember> members() {
-        return store.members();
+        return queriesMembers ? store.members() : List.of();
     }
 
     @Override

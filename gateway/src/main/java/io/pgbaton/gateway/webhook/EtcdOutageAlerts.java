@@ -63,7 +63,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
                         receiver ->
                                 new ReceiverWorker(
                                         receiver,
-                                        () -> firingAlerts(receiver),
+                                        delivered -> firingAlerts(receiver, delivered),
                                         post,
                                         remembered,
                                         clock));
@@ -146,12 +146,13 @@ public final class EtcdOutageAlerts implements AutoCloseable {
      * Returns the alerts about etcd for this receiver. An outage is one alert, however many
      * clusters the receiver subscribes to.
      */
-    private Map<String, FiringAlert> firingAlerts(ReceiverSpec receiver) {
+    private Map<String, FiringAlert> firingAlerts(
+            ReceiverSpec receiver, Map<String, FiringAlert> delivered) {
         Map<String, FiringAlert> standing = new TreeMap<>();
         Instant since = awaySince;
         FiringAlert own = trouble;
         if (lost) {
-            standing.putAll(StoredAlertConfig.alerts(mirror));
+            standing.putAll(StoredAlertConfig.alerts(mirror, delivered));
         }
         if (own != null) {
             put(standing, receiver, own);
@@ -173,13 +174,19 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     /** Returns the Patroni clusters, whose primary demotes itself when it cannot reach etcd. */
     private Set<String> patroniClusters() {
         return clusters.stream()
-                .filter(
-                        cluster ->
-                                DeclaredFile.of(mirror.view(), cluster)
-                                        .readIfParsable()
-                                        .filter(spec -> spec.engine() == ClusterSpec.Engine.PATRONI)
-                                        .isPresent())
+                .filter(this::isKnownToUsePatroni)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private boolean isKnownToUsePatroni(String cluster) {
+        try {
+            return DeclaredFile.of(mirror.view(), cluster)
+                    .readIfParsable()
+                    .filter(spec -> spec.engine() == ClusterSpec.Engine.PATRONI)
+                    .isPresent();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private FiringAlert away(Instant since) {

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ final class ReceiverWorker implements AutoCloseable {
     private static final Duration AFTER_A_MISTAKE = Duration.ofSeconds(5);
 
     private final ReceiverSpec receiver;
-    private final Supplier<Map<String, FiringAlert>> alerts;
+    private final UnaryOperator<Map<String, FiringAlert>> alerts;
     private final Post post;
     private final DeliveryLog log;
     private final InstantSource clock;
@@ -52,11 +52,12 @@ final class ReceiverWorker implements AutoCloseable {
     private @Nullable Delivery delivery;
 
     /**
-     * @param alerts supplies the firing alerts of all clusters, by path
+     * @param alerts returns the firing alerts of all clusters, given those delivered to the
+     *     receiver; both by path
      */
     ReceiverWorker(
             ReceiverSpec receiver,
-            Supplier<Map<String, FiringAlert>> alerts,
+            UnaryOperator<Map<String, FiringAlert>> alerts,
             Post post,
             DeliveryLog log,
             InstantSource clock) {
@@ -109,7 +110,7 @@ final class ReceiverWorker implements AutoCloseable {
     private void serve(Map<String, FiringAlert> told) throws InterruptedException {
         while (true) {
             wake.drainPermits();
-            List<Message> backlog = Backlog.of(receiver, alerts.get(), told, this::forgotten);
+            List<Message> backlog = Backlog.of(receiver, alerts.apply(told), told, this::forgotten);
             Optional<Message> due = backoff.nextDue(backlog, clock.instant());
             if (due.isPresent()) {
                 tell(due.get(), told);

@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.store.LeaderElection;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
@@ -9,10 +10,13 @@ import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,25 +32,30 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
 
     private final Store store;
     private final EtcdMirror mirror;
+    private final Supplier<Map<String, FiringAlert>> unstoredAlerts;
     private final Post post;
     private final InstantSource clock;
     private final LeaderElection election;
     private final Semaphore wake = new Semaphore(0);
     private volatile @Nullable Thread term;
+    private volatile Map<String, FiringAlert> unstored = Map.of();
 
     /**
+     * @param unstoredAlerts supplies the firing alerts that are not stored in etcd, by path
      * @param id this gateway's name
      * @param address this gateway's {@code host:port}
      */
     public SenderElection(
             Store store,
             EtcdMirror mirror,
+            Supplier<Map<String, FiringAlert>> unstoredAlerts,
             Post post,
             InstantSource clock,
             String id,
             String address) {
         this.store = store;
         this.mirror = mirror;
+        this.unstoredAlerts = unstoredAlerts;
         this.post = post;
         this.clock = clock;
         this.election = new LeaderElection(store, ReceiverKeys.sender(), id, address, TTL, this);
@@ -89,18 +98,13 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         Workers workers =
                 new Workers(
                         receiver ->
-                                new ReceiverWorker(
-                                        receiver,
-                                        () -> StoredAlertConfig.alerts(mirror),
-                                        post,
-                                        log,
-                                        clock));
+                                new ReceiverWorker(receiver, this::firingAlerts, post, log, clock));
         try (deciders) {
             while (true) {
                 boolean changed = wake.tryAcquire(LOOK.toMillis(), TimeUnit.MILLISECONDS);
                 wake.drainPermits();
                 deciders.check();
-                if (changed && mirror.isReachable()) {
+                if (mirror.isReachable() && (refreshUnstoredAlerts() || changed)) {
                     workers.reconcile(StoredAlertConfig.receivers(mirror));
                     for (String name : removedReceivers()) {
                         log.forget(name);
@@ -112,6 +116,20 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         } catch (InterruptedException e) {
             workers.close();
         }
+    }
+
+    /** Reads the alerts that are not stored in etcd, and returns whether they have changed. */
+    private boolean refreshUnstoredAlerts() {
+        Map<String, FiringAlert> before = unstored;
+        unstored = unstoredAlerts.get();
+        return !before.equals(unstored);
+    }
+
+    private Map<String, FiringAlert> firingAlerts(Map<String, FiringAlert> delivered) {
+        Map<String, FiringAlert> alerts =
+                new TreeMap<>(StoredAlertConfig.alerts(mirror, delivered));
+        alerts.putAll(unstored);
+        return alerts;
     }
 
     /** Returns the receivers that were removed but still have delivery records in etcd. */

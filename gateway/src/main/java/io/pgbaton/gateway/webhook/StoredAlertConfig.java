@@ -37,15 +37,23 @@ final class StoredAlertConfig {
         return declared;
     }
 
-    /** Returns the firing alerts of all clusters, by path. */
-    static Map<String, FiringAlert> alerts(EtcdMirror mirror) {
+    /**
+     * Returns the firing alerts of all clusters, by path.
+     *
+     * @param delivered the alerts as last delivered to a receiver. One whose key can no longer be
+     *     parsed stays firing, because it is not known to be resolved.
+     */
+    static Map<String, FiringAlert> alerts(EtcdMirror mirror, Map<String, FiringAlert> delivered) {
         Map<String, FiringAlert> alerts = new TreeMap<>();
         for (Store.RawEntry entry : mirror.entriesWithPrefix(Key.alertsPrefix())) {
+            String path = entry.path().substring(Key.alertsPrefix().length());
             try {
-                alerts.put(
-                        entry.path().substring(Key.alertsPrefix().length()),
-                        mirror.view().read(entry, FiringAlert.class).value());
+                alerts.put(path, mirror.view().read(entry, FiringAlert.class).value());
             } catch (IllegalArgumentException e) {
+                FiringAlert last = delivered.get(path);
+                if (last != null) {
+                    alerts.put(path, last);
+                }
                 LOG.warnf(
                         "cannot parse stored alert key=%s reason=%s", entry.path(), e.getMessage());
             }
