@@ -5,16 +5,26 @@ data:
       return { status = "Progressing", message = "The operator has not seen this version yet." }
     end
     local conditions = {}
-    for _, condition in ipairs(obj.status.conditions) do
+    for _, condition in ipairs(obj.status.conditions or {}) do
       conditions[condition.type] = condition
     end
-    if conditions.Accepted.status == "False" then
-      return { status = "Degraded", message = conditions.Accepted.message }
-    elseif conditions.Accepted.status ~= "True" then
-      return { status = "Progressing", message = conditions.Accepted.message }
-    elseif conditions.Progressing.status == "True" then
-      return { status = "Progressing", message = conditions.Progressing.message }
-    elseif conditions.Healthy.status == "True" then
-      return { status = "Healthy", message = conditions.Ready.message }
+    local function get(name)
+      return conditions[name] or { status = "Unknown", message = "The operator has not reported the condition " .. name .. " yet." }
     end
-    return { status = "Degraded", message = conditions.Healthy.message }
+    local accepted, configured, progressing, healthy = get("Accepted"), get("Configured"), get("Progressing"), get("Healthy")
+    if accepted.status == "False" then
+      return { status = "Degraded", message = accepted.message }
+    elseif configured.status == "False" then
+      return { status = "Degraded", message = configured.message }
+    elseif accepted.status ~= "True" then
+      return { status = "Progressing", message = accepted.message }
+    elseif progressing.status == "True" then
+      return { status = "Progressing", message = progressing.message }
+    elseif healthy.status ~= "True" then
+      return { status = "Degraded", message = healthy.message }
+    elseif configured.status ~= "True" then
+      return { status = "Progressing", message = configured.message }
+    elseif progressing.status ~= "False" then
+      return { status = "Progressing", message = progressing.message }
+    end
+    return { status = "Healthy", message = get("Ready").message }

@@ -13,6 +13,7 @@
 
   <properties>
     <test.logging/>
+    <luaj.version>3.0.1</luaj.version>
     <selenium.version>4.53.0</selenium.version>
   </properties>
 
@@ -103,6 +104,12 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.luaj</groupId>
+      <artifactId>luaj-jse</artifactId>
+      <version>${luaj.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
