@@ -17,6 +17,8 @@ import io.pgbaton.cli.hold.HoldCommand;
 import io.pgbaton.cli.hold.ReleaseCommand;
 import io.pgbaton.cli.keys.KeysCommand;
 import io.pgbaton.cli.node.NodeCommand;
+import io.pgbaton.cli.pod.PodReportCommand;
+import io.pgbaton.cli.pod.PodRestoreCommand;
 import io.pgbaton.cli.receivers.ReceiversCommand;
 import io.pgbaton.cli.restart.RestartCommand;
 import io.pgbaton.cli.site.SiteCommand;
@@ -123,6 +125,8 @@ public final class Main {
         commands.put("backup", () -> BackupCommand.withSubcommands(top));
         commands.put("drill", () -> DrillCommand.withSubcommands(top));
         commands.put("restore", () -> new RestoreCommand(top));
+        commands.put("pod-report", () -> new PodReportCommand(top));
+        commands.put("pod-restore", () -> new PodRestoreCommand(top));
         commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(top));
         commands.put("site", () -> SiteCommand.withSubcommands(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));

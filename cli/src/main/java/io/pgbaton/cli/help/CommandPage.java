@@ -34,6 +34,7 @@ public record CommandPage(CommandSpec spec) {
 
     public List<CommandPage> subcommands() {
         return spec.subcommands().values().stream()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
                 .map(command -> new CommandPage(command.getCommandSpec()))
                 .toList();
     }
