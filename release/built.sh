@@ -10,7 +10,7 @@ lay_out_services() {
     local to=$1 service executable
     for service in "${@:2}"; do
         for executable in "$service"/target/pgbaton-*-runner; do
-            if [[ $executable -nt $service/target/quarkus-app/quarkus-run.jar ]]; then
+            if [[ -e $executable && ! $service/target/quarkus-app/quarkus-run.jar -nt $executable ]]; then
                 install -D -m 755 "$executable" "$to/$service/$service"
                 continue 2
             fi

@@ -1,182 +1,184 @@
 #!/usr/bin/env bash
-# images.sh CHECKOUT TAG ETCD: builds container images from the toolbox's packages, the build output and the directory ETCD, as one archive for `docker load`, `ctr
-# images import` or `skopeo copy`. Runs in the toolbox; needs no network, registry or container engine.
+# images.sh CHECKOUT TAG ETCD [--with-test-images]: builds and tests the Dockerfile's images with buildah, and writes one archive for `docker
+# load`, `ctr images import` or `skopeo copy`. ETCD is the directory with etcd's programs. Runs in the toolbox, and needs no registry.
 set -euo pipefail
-cd -- "$1"
-# shellcheck source=release/built.sh
-. release/built.sh
+shopt -s inherit_errexit
+here=$1 version=$2 etcd=$3 with_test_images=${4-}
+cd -- "$here"
+umask 022
 
-version=$2
-out=target/images
+out=$here/target/images
 work=$out/work
-# Make layers reproducible: the same content always gives the same bytes.
-tar=(tar --sort=name --mtime=@0 --numeric-owner)
+log=$out/build.log
+# All checkouts share this cache.
+store=/var/cache/pgbaton/images
+# The exported layers and configurations, as an OCI image layout.
+layout=$store/layout
+export BUILDAH_ISOLATION=chroot CONTAINERS_STORAGE_CONF=$work/storage.conf TMPDIR=$store/tmp
+declare -A ids
 
 say() { printf 'pgbaton: images: %s\n' "$*" >&2; }
 
-# Lists the files of the given packages, without documentation and translations.
-files_of() {
-    dpkg --listfiles "$@" | sort -u | while IFS= read -r file; do
-        case $file in
-        /usr/share/doc/* | /usr/share/man/* | /usr/share/locale/* | /usr/share/info/* | /usr/share/lintian/*) ;;
-        *) if [[ -L $file || -f $file ]]; then printf '%s\n' "$file"; fi ;;
-        esac
-    done
+# logged COMMAND...: runs the command with its output in the log, and exits if it fails.
+logged() {
+    "$@" </dev/null >>"$log" 2>&1 9>&- && return
+    tail -n 20 "$log" | sed 's/^/         | /' >&2
+    say "the build failed. Full log: $log"
+    exit 1
 }
 
-# Lists the shared libraries that the files on standard input load: both the requested path and the file that it resolves to.
-libraries_of() {
-    { grep -E '/s?bin/|\.so(\.|$)' | xargs --no-run-if-empty ldd 2>/dev/null || :; } |
-        sed -nE 's,.*(=>|^)\s+(/[^ ]+) \(0x.*,\2,p' | sort -u | while IFS= read -r library; do
-        printf '%s\n%s\n' "$(realpath -s "$library")" "$(readlink -f "$library")"
-    done
-}
+# Runs a command in a new network namespace. Chroot isolation shares the machine's network, and the services that the build and the smoke
+# tests start must not use its ports or its etcd.
+offline() { unshare --net sh -c 'ip link set lo up && exec "$@"' - "$@"; }
 
-# layer NAME: moves a finished layer into the archive under its checksum, and records the checksum.
-layer() {
-    local sum
-    sum=$(sha256sum <"$work/$1.tar")
-    sum=${sum%% *}
-    mkdir -p "$work/archive/$sum"
-    mv "$work/$1.tar" "$work/archive/$sum/layer.tar"
-    printf '%s\n' "$sum" >"$work/$1.sum"
-}
-
-# packages NAME [--below NAME]... PACKAGE...: creates a layer from packages, omitting the files that the lower layers already have. The
-# directory $work/NAME is added on top.
-packages() {
-    local name=$1 list=$work/$1.list
-    shift
-    : >"$work/below"
-    while [[ $1 == --below ]]; do
-        cat "$work/$2.list" >>"$work/below"
-        shift 2
-    done
-    files_of "$@" >"$list"
-    libraries_of <"$list" >>"$list.libraries"
-    # Debian's /bin, /lib and /sbin are links into /usr.
-    cat "$list.libraries" >>"$list"
-    sed -E -i 's,^/(bin|sbin|lib|lib64)/,/usr/\1/,' "$list"
-    sort -u "$list" | grep -vxFf "$work/below" >"$list.new" || :
-    mv "$list.new" "$list"
-    "${tar[@]}" --create --file="$work/$name.tar" --directory=/ --no-recursion --files-from=<(sed 's,^/,,' "$list")
-    tree "$name" --append
-}
-
-# tree NAME --create|--append: packs the directory $work/NAME as a new layer, or appends it to one, and finishes the layer.
-tree() {
-    mkdir -p "$work/$1"
-    "${tar[@]}" "$2" --file="$work/$1.tar" --directory="$work/$1" .
-    layer "$1"
-}
-
-# aot_layer command|services LAUNCHER: creates the layer with the AOT caches for the layer of that name. Two recordings never give the same
-# bytes, and a changed image restarts its pods, so the caches are kept and recorded again only when a layer below them has changed.
-aot_layer() {
-    local kept
-    kept=$out/aot/$1-$(cat release/record-aot.sh "$work"/{base,scripts,"$1"}.sum | sha256sum | cut -c1-12)
-    if [[ ! -d $kept ]]; then
-        rm -rf "$out/aot/$1"-*
-        mkdir -p "$kept.new"
-        # Give the jars the modification time that they have in the layers.
-        find "$work"/{command,services} -exec touch --no-dereference --date=@0 {} +
-        record_aot "$1" /opt/pgbaton "$work/services:$work/command" "k8s/images/$2" "$kept.new"
-        mv "$kept.new" "$kept"
+open_store() {
+    local driver=vfs
+    mkdir -p $store/used
+    exec 9>$store/lock
+    flock -n 9 || { say "waiting for another build of the images to finish" && flock 9; }
+    rm -rf "$work" $TMPDIR
+    mkdir -p "$work" $TMPDIR/{lower,upper,work,merged}
+    : >"$log"
+    if mount -t overlay overlay -o lowerdir=$TMPDIR/lower,upperdir=$TMPDIR/upper,workdir=$TMPDIR/work $TMPDIR/merged 2>/dev/null; then
+        umount $TMPDIR/merged
+        driver=overlay
+    else
+        say "the cache directory does not support overlay mounts, so the build is slow and needs much more space; see PGBATON_CACHE"
     fi
-    cp -al "$kept" "$work/$1-aot"
-    tree "$1-aot" --create
+    printf '[storage]\ndriver = "%s"\ngraphroot = "%s"\nrunroot = "%s"\n' $driver $store/$driver $TMPDIR/run >"$CONTAINERS_STORAGE_CONF"
+    # Remove the containers of an interrupted build.
+    logged buildah rm --all
 }
 
-# image NAME ENTRYPOINT LAYER...
-image() {
-    local name=$1 entrypoint=$2 ids='' paths='' layer sum config tag
-    shift 2
-    for layer in "$@"; do
-        sum=$(<"$work/$layer.sum")
-        ids+=",\"sha256:$sum\""
-        paths+=",\"$sum/layer.tar\""
+# Prints the ID of the image that was just built. With --iidfile, buildah would not log the IDs that prune_store needs.
+built_image() { grep -xE '[0-9a-f]{64}' "$log" | tail -n 1; }
+
+has_image() { buildah inspect --type=image "$1" >/dev/null 2>&1; }
+
+# import_image NAME SOURCE: creates an image from a directory or a tar file.
+import_image() {
+    logged buildah from --name=import scratch
+    logged buildah add import "$2" /
+    logged buildah commit --rm --timestamp=0 --identity-label=false import "$1"
+}
+
+# make_base NAME: creates the equivalent of debian:13-slim, without this machine's host name and DNS settings.
+make_base() {
+    say "installing Debian 13 as the base image (once)"
+    # shellcheck disable=SC2016 # mmdebstrap sets $1
+    logged mmdebstrap --mode=root --variant=minbase --aptopt='Acquire::Languages "none"' --dpkgopt=force-unsafe-io \
+        --dpkgopt=path-exclude=/usr/share/{doc,info,lintian,locale,man/*}/* --dpkgopt='path-include=/usr/share/doc/*/copyright' \
+        --customize-hook='rm -rf "$1"/etc/hostname "$1"/etc/resolv.conf' trixie $TMPDIR/base
+    printf '#!/bin/sh\nexit 101\n' >$TMPDIR/base/usr/sbin/policy-rc.d
+    chmod 755 $TMPDIR/base/usr/sbin/policy-rc.d
+    tar --create --numeric-owner --file=$TMPDIR/base.tar --directory=$TMPDIR/base --exclude='./dev/*' .
+    import_image "$1" $TMPDIR/base.tar
+}
+
+# Prints .dockerignore, and the native executables that are older than their jars. The build cannot compare them, because it resets all times.
+ignored_files() {
+    local executable
+    cat .dockerignore
+    for executable in */target/pgbaton-*-runner; do
+        [[ ! -e $executable || $executable -nt ${executable%/*}/quarkus-app/quarkus-run.jar ]] || echo "$executable"
     done
-    config=$(
-        printf '{"architecture":"%s","os":"linux","created":"1970-01-01T00:00:00Z","config":{"User":"999:999",' "$architecture"
-        printf '"Env":["PATH=/usr/local/bin:/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin","LANG=C.UTF-8"],'
-        # SIGINT requests PostgreSQL's fast shutdown; the other programs also stop on it.
-        printf '"Entrypoint":["/usr/bin/tini","--","%s"],"StopSignal":"SIGINT"},' "$entrypoint"
-        printf '"rootfs":{"type":"layers","diff_ids":[%s]}}' "${ids#,}"
-    )
-    sum=$(printf %s "$config" | sha256sum)
-    printf %s "$config" >"$work/archive/${sum%% *}.json"
-    # The first tag is unique to the content, so that a changed image is rolled out. The plain version is for manual use. The manifests of
-    # versions 0.1.0 to 0.4.0 all name the tag 0.1.0, and must keep working with this archive.
-    tag=$version-${sum:0:12}
-    manifest+=",{\"Config\":\"${sum%% *}.json\",\"RepoTags\":[\"docker.io/pgbaton/$name:$tag\",\"docker.io/pgbaton/$name:$version\""
-    manifest+=",\"docker.io/pgbaton/$name:0.1.0\"]"
-    manifest+=",\"Layers\":[${paths#,}]}"
-    printf '  - { name: pgbaton/%s, newTag: %s }\n' "$name" "$tag" >>"$work/tags"
-    say "pgbaton/$name:$tag"
 }
 
-rm -rf "$work"
-mkdir -p "$work/archive" "$work/base"/{etc/ssl,tmp,var/lib,run,usr/bin,usr/lib/ssl} \
-    "$work"/{scripts/usr/local/bin,command/opt/pgbaton/cli,services/opt/pgbaton/services}
-architecture=$(dpkg --print-architecture)
-manifest=''
+# finish_image NAME TAG...: tests the image that was just built, exports it, and adds it to the next archive with these tags.
+finish_image() {
+    local name=$1 id=${ids[$1]}
+    shift
+    logged buildah from "${limits[@]}" --pull=never --name=smoke-test "$id"
+    logged offline buildah run smoke-test bash -c "$(<release/images/smoke-test)" - "$name"
+    logged buildah rm smoke-test
+    # Unlike buildah, skopeo can write uncompressed layers to a layout, and then skips those that are already there.
+    logged skopeo copy --dest-oci-accept-uncompressed-layers --digestfile="$work/digest" "containers-storage:$id" "oci:$layout:latest"
+    jq --arg name "docker.io/pgbaton/${name%:*}" 'def file: "blobs/" + (.digest | sub(":"; "/"));
+        {Config: (.config | file), RepoTags: [$name + ":" + $ARGS.positional[]], Layers: [.layers[] | file]}' \
+        --args "$@" <"$layout/blobs/$(tr : / <"$work/digest")" >>"$work/entries"
+    say "pgbaton/${name%:*}:$1"
+}
 
-say "building the images in target/images"
-chmod 1777 "$work/base/tmp"
-install -d -o 999 -g 999 "$work/base/var/lib/postgresql" "$work/base/run/pgbaton" "$work/base/run/postgresql"
-for link in bin sbin lib lib64; do cp -P "/$link" "$work/base/"; done
-printf '%s\n' root:x:0:0::/root:/bin/sh postgres:x:999:999::/var/lib/postgresql:/bin/bash >"$work/base/etc/passwd"
-printf '%s\n' root:x:0: postgres:x:999: >"$work/base/etc/group"
-cp -a /etc/ssl/certs "$work/base/etc/ssl/"
-ln -s /etc/ssl/certs "$work/base/usr/lib/ssl/certs"
-ln -s /usr/lib/jvm/java-25-openjdk-*/bin/java "$work/base/usr/bin/java"
-packages base base-files libc6 libc-bin bash dash coreutils sed grep findutils util-linux tini tzdata netbase \
-    ca-certificates ca-certificates-java openjdk-25-jre-headless
-packages postgres --below base postgresql-17 postgresql-client-17 pgbackrest
-packages pgbouncer --below base pgbouncer
-install -D -m 755 -t "$work/etcd/usr/bin" "$3"/{etcd,etcdctl}
-tree etcd --create
-install -D -m 644 -t "$work/patroni/opt/pgbaton" share/grants-patroni.sql
-# Precompile Python's bytecode. The pod cannot write it, and without it each start of PostgreSQL by Patroni takes seconds.
-PYTHONPYCACHEPREFIX=$PWD/$work/patroni/var/cache/python python3 -m compileall -q --invalidation-mode unchecked-hash \
-    -x '/(idlelib|test|lib2to3|ensurepip|pydoc_data)/' /usr/lib/python3.13 \
-    /usr/lib/python3/dist-packages/{click,dateutil,dns,etcd,patroni,prettytable,psutil,psycopg2,urllib3,wcwidth,yaml}
-packages patroni --below base --below postgres patroni {python3.13,libpython3.13}-minimal libpython3.13-stdlib \
-    python3-{minimal,click,dateutil,dnspython,etcd,prettytable,psutil,psycopg2,urllib3,wcwidth,yaml,ydiff}
-packages pgpool --below base pgpool2
+# write_archive FILE: writes the finished images in the format of `docker save`. Buildah writes only one image to an archive, which would
+# repeat the shared layers.
+write_archive() {
+    jq --slurp --compact-output . "$work/entries" >"$work/manifest.json"
+    jq --raw-output '.Config, .Layers[]' "$work/entries" | sort -u >"$work/blobs"
+    tar --create --file="$work/$1" --mtime=@0 --numeric-owner --directory="$work" manifest.json --directory=$layout --files-from="$work/blobs"
+    mv "$work/$1" "$out/"
+    rm "$work/entries"
+    # Record the cache entries of this archive for prune_store. Buildah reports the image of each step only in its log.
+    { cat "$work/blobs" && sed -nE 's/^--> (Using cache )?([0-9a-f]{12}).*/\2/p' "$log"; } >"$store/used/$(cksum <<<"$out/$1" | cut -d' ' -f1)"
+    say "target/images/$1, $(du -h "$out/$1" | cut -f1)"
+}
 
-# Use separate layers, so that a change to a service does not change the etcd and PgBouncer images and restart their pods.
-install -m 755 k8s/images/* "$work/scripts/usr/local/bin/"
-tree scripts --create
-cp -r cli/target/pgbaton-cli-*.jar cli/target/lib "$work/command/opt/pgbaton/cli/"
-cp share/{grants,grants-backup}.sql "$work/command/opt/pgbaton/"
-install -D -m 755 -t "$work/command/usr/local/bin" share/pgbaton-archive
-tree command --create
-lay_out_services "$work/services/opt/pgbaton/services" "${image_services[@]}"
-link_doubles "$work/services/opt"
-tree services --create
-aot_layer command pgbaton
-aot_layer services pgbaton-service
-mkdir -p "$work/kafka/opt"
-cp -r lab/broker/target/lib "$work/kafka/opt/kafka"
-tree kafka --create
+# Removes what the latest build of no checkout has used. Each change of the jars would otherwise add up to 1 GB to the cache.
+prune_store() {
+    find $store/used -type f -mtime +30 -delete
+    sort -u $store/used/* >"$work/used"
+    (cd $layout && find blobs -type f | sort | comm -23 - "$work/used" | xargs rm -f index.json)
+    # Buildah refuses to remove a parent image, and removes it with its last child instead.
+    buildah images --all --json | jq --raw-output '.[] | select(.names | length == 0) | .id[:12]' | sort | comm -23 - "$work/used" |
+        xargs --no-run-if-empty buildah rmi >>"$log" 2>&1 || :
+}
 
-image pgbaton pgbaton-service base postgres scripts command command-aot services services-aot
-image postgres pgbaton-postgres base postgres scripts command command-aot
-image patroni patroni base postgres patroni scripts command command-aot
-image pgpool pgbaton-pgpool base pgpool scripts
-image pgbouncer pgbaton-pgbouncer base pgbouncer scripts
-image etcd pgbaton-etcd base etcd scripts
-image kafka pgbaton-kafka base kafka scripts
-printf '[%s]' "${manifest#,}" >"$work/archive/manifest.json"
-find "$work/archive" -mindepth 1 -maxdepth 1 -printf '%f\n' | sort |
-    "${tar[@]}" --create --file="$out/pgbaton-images.tar" --directory="$work/archive" --files-from=-
-lab=k8s/overlays/lab
-mkdir -p $lab/images
-{
-    printf '# Written by ./pgbaton images.\napiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\nimages:\n'
-    cat "$work/tags"
-} >$lab/images/kustomization.yaml
-rm -rf "$work"
-say "$out/pgbaton-images.tar, $(du -h "$out/pgbaton-images.tar" | cut -f1)"
-k8s/make-secrets $lab/secrets orders-rw.pgbaton-lab orders-rw.pgbaton-lab.svc
+build_images() {
+    local base stage name tag options
+    base=localhost/debian:$(declare -f make_base | sha256sum | cut -c1-12)
+    has_image "$base" || make_base "$base"
+    has_image "localhost/${etcd##*/}" || import_image "localhost/${etcd##*/}" "$etcd"
+    ignored_files >"$work/ignored"
+    options=(--ignorefile="$work/ignored" --build-arg="BASE=$base" --build-arg="ETCD=localhost/${etcd##*/}")
+    say "installing the packages (a few minutes, unless they are cached)"
+    for stage in $(sed -nE 's/^FROM .* AS (.*-packages)$/\1/p' Dockerfile); do
+        logged "${build[@]}" "${options[@]}" --target="$stage" .
+    done
+    say "building the images (log: target/images/build.log)"
+    for name in pgbaton postgres patroni pgpool pgbouncer etcd kafka; do
+        logged offline "${build[@]}" "${options[@]}" --target=$name .
+        ids[$name]=$(built_image)
+        # The first tag is unique to the content, so that a changed image is rolled out. The plain version is for manual use. The manifests
+        # of versions 0.1.0 to 0.4.0 all name the tag 0.1.0, and must keep working with this archive.
+        tag=$version-$(buildah inspect --type=image "${ids[$name]}" | jq '.OCIv1 | .config, .rootfs' | sha256sum | cut -c1-12)
+        finish_image $name "$tag" "$version" 0.1.0
+        printf '  - { name: pgbaton/%s, newTag: %s }\n' $name "$tag" >>"$work/tags"
+    done
+    write_archive pgbaton-images.tar
+}
+
+# derive_image NAME:TAG DIRECTORY: builds the directory's Dockerfile on top of the image NAME.
+derive_image() {
+    logged "${build[@]}" --build-arg="IMAGE=${ids[${1%:*}]}" "$2"
+    ids[$1]=$(built_image)
+    finish_image "$1" "${1#*:}"
+}
+
+build_test_images() {
+    cp -r k8s/examples/extended-image "$work/"
+    [[ ! -e $out/wal-g ]] || mv "$out/wal-g" "$work/extended-image/"
+    derive_image postgres:extended "$work/extended-image"
+    derive_image etcd:debian lab/kubernetes/debian-etcd
+    write_archive test-images.tar
+}
+
+write_lab_overlay() {
+    local lab=k8s/overlays/lab
+    mkdir -p $lab/images
+    {
+        printf '# Written by ./pgbaton images.\napiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\nimages:\n'
+        cat "$work/tags"
+    } >$lab/images/kustomization.yaml
+    k8s/make-secrets $lab/secrets orders-rw.pgbaton-lab orders-rw.pgbaton-lab.svc
+}
+
+# Keep this process's resource limits. By default buildah raises them, which fails without CAP_SYS_RESOURCE.
+files=$(ulimit -Hn) processes=$(ulimit -Hu | sed s/unlimited/-1/)
+limits=(--ulimit="nofile=$files:$files" --ulimit="nproc=$processes:$processes")
+# With a fixed timestamp, the same files always give the same layer.
+build=(buildah build "${limits[@]}" --layers --timestamp=0 --identity-label=false --pull=never)
+open_store
+build_images
+write_lab_overlay
+[[ -z $with_test_images ]] || build_test_images
+prune_store
+rm -rf --one-file-system "$work" $TMPDIR

@@ -5,7 +5,7 @@
 #
 # HOME is the directory in which pgbaton will be installed. TREES is a colon-separated list of the file trees that will be installed, and
 # the caches are written to the tree OUTPUT. LAUNCHER is the script that starts the command or a service.
-# Must be started in new network and mount namespaces.
+# Must be started in new network and mount namespaces. In a container that already has the files in HOME, TREES is empty.
 set -euo pipefail
 kind=$1 home=$2 trees=$3 launcher=$4 output=$5
 scratch=$(mktemp -d)
@@ -85,7 +85,7 @@ YAML
     install -D -m 644 "$scratch/command.aot" "$output$home/cli/pgbaton.aot"
 }
 
-mount_home
+[[ -z $trees ]] || mount_home
 if [[ $kind == command ]]; then
     record_command
 else

@@ -21,7 +21,7 @@ scripts() {
     # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
     [[ ! -x $toolbox/usr/bin/shellcheck ]] ||
         "$copy/pgbaton" toolbox shellcheck --severity=warning --exclude=SC2034,SC2154 --external-sources \
-            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh release/{,etcd/}*.sh lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
+            --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
             pipelines/{common.sh,get-command,check,apply,wait,measure,approved} \
             ansible/roles/written/files/write.sh packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
             share/pgbaton-archive

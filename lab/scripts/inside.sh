@@ -46,6 +46,8 @@ show_machine_files() {
 }
 
 if [[ $toolbox != / ]]; then
+    # Buildah changes the propagation of the root directory, which must therefore be a mount point.
+    [[ " $* " != *'/release/images.sh '* ]] || mount --bind "$toolbox" "$toolbox"
     # System directories come from the toolbox. All others are mounted from this machine, at the same paths.
     for folder in /*; do
         [[ -d $folder && ! -L $folder ]] || continue

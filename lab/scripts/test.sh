@@ -25,7 +25,7 @@ ensure_postgres_18
 ensure_pipeline_tools
 ensure_helm
 # Install these now, because nothing may be installed while labs are running. If this fails, packaging reports it later.
-(ensure_pack_packages && ensure_go) || :
+(ensure_pack_packages && ensure_go && ensure_buildah) || :
 
 reports -delete
 find "$here" -path '*/target/test-costs.txt' -delete

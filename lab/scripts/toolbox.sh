@@ -125,6 +125,11 @@ ensure_pack_packages() {
         die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
 }
 
+ensure_buildah() {
+    add_packages "buildah, to build the images" "buildah netavark skopeo mmdebstrap jq" buildah skopeo mmdebstrap jq ||
+        die "PGBATON_TOOLBOX=host, but this machine lacks the tools that build the images." "Install them: apt-get install buildah netavark skopeo mmdebstrap jq"
+}
+
 ensure_go() {
     add_packages "Go, to build etcd" golang-go go || die "PGBATON_TOOLBOX=host, but this machine lacks Go." "Install it: apt-get install golang-go"
 }
