@@ -13,20 +13,27 @@ shift 2
 
 kube=$here/lab/kubernetes/kube
 work=$here/target/kubernetes
-all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,PatroniClusterTest,OperatorTest
+all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorTest
 
 start_cluster() {
     "$kube" install
-    "$here/pgbaton" images
+    local archives=("$here/target/images/pgbaton-images.tar")
+    if [[ $action == test ]]; then
+        "$here/pgbaton" images --with-test-images
+        archives+=("$here/target/images/test-images.tar")
+    else
+        "$here/pgbaton" images
+    fi
     ensure_toolbox
     ensure_helm
+    ensure_s3_server
     say "starting Kubernetes with three nodes (logs: /var/log/pgbaton-kube)"
     local kubeconfig
     kubeconfig=$("$kube" up 3)
     trap '"$kube" down' EXIT
     trap 'exit 130' INT TERM HUP
     say "importing the images"
-    "$kube" load "$here/target/images/pgbaton-images.tar"
+    "$kube" load "${archives[@]}"
     # The tests run in the toolbox, which can see the checkout but not this machine's /var. They use nsenter to control the hosts.
     install -D -m 600 "$kubeconfig" "$work/kubeconfig"
     install "$cache/kubernetes/programs/bin/kubectl" "$work/kubectl"
@@ -39,15 +46,17 @@ start_cluster() {
 reports() { find "$here"/{lab,failover-coordinator}/target -path '*-reports/TEST-*.xml' -newer "$work/kubeconfig" "$@"; }
 
 run_tests() {
-    local status=0
+    local status=0 optional
     "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -Dunits.skip=false --fail-at-end -pl lab,failover-coordinator -am test \
         "-Dtest=$1" -Dsurefire.failIfNoSpecifiedTests=false 2>&1 | tee "$work/test.log" |
         grep --line-buffered -E '^\[ERROR\]|Tests run|^\[INFO\] Running|^[^[]' || status=1
     count_tests
+    # Debian does not package WAL-G, so its test is the only one that may be skipped.
+    optional=$(reports -exec grep -l 'no wal-g is on the PATH' {} + | wc -l) || :
     if ((skipped > 0)); then tell_skipped; fi
     ((tests > 0)) || say "no tests ran: see $work/test.log"
     echo "$((tests - failed - skipped)) passed, $failed failed, $skipped skipped"
-    ((status == 0 && tests > 0 && failed == 0 && skipped == 0))
+    ((status == 0 && tests > 0 && failed == 0 && skipped <= optional))
 }
 
 run_demo() {
