@@ -39,6 +39,8 @@ spec:
               description: The desired state of the cluster.
               type: object
               required: [storage]
+              x-kubernetes-validations:
+                - { rule: "!has(self.restore) || has(self.restore.secret) || has(self.backup)", message: restore.secret is required without spec.backup }
               properties:
                 postgres:
                   description: The major version of PostgreSQL.
@@ -107,10 +109,83 @@ spec:
                       x-kubernetes-validations:
                         - { rule: "!quantity(self).isLessThan(quantity('512Mi'))", message: memory must be at least 512Mi }
                 parameters:
-                  description: PostgreSQL parameters for all nodes, such as max_connections. The nodes are restarted if a parameter needs that.
+                  description: PostgreSQL parameters for all nodes, such as max_connections or shared_preload_libraries. The nodes are restarted if a parameter needs that.
                   type: object
                   default: {}
                   additionalProperties: { x-kubernetes-preserve-unknown-fields: true }
+                pgHba:
+                  description: Lines of pg_hba.conf for your roles, such as "hostssl orders reporting 10.0.0.0/8 scram-sha-256". They precede the default, which allows every declared role with TLS and a password.
+                  type: array
+                  default: []
+                  maxItems: 200
+                  items: { type: string, maxLength: 500 }
+                databases:
+                  description: Further databases, and the extensions of any database. Removing an entry drops nothing.
+                  type: array
+                  default: []
+                  maxItems: 50
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [name]
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name:
+                        type: string
+                        pattern: ^[a-z][a-z0-9_]*$
+                        maxLength: 63
+                        x-kubernetes-validations:
+                          - { rule: "!(self in ['postgres', 'template0', 'template1', 'pgbouncer'])", message: this name is reserved }
+                      owner: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63, default: app, description: The role app or one of spec.roles. }
+                      extensions:
+                        description: The extensions to create. The image must contain them.
+                        type: array
+                        default: []
+                        maxItems: 50
+                        items: { type: string, pattern: "^[a-z][a-z0-9_-]*$", maxLength: 63 }
+                roles:
+                  description: Further roles, and the settings of the role app. Removing an entry disables the role's login, and drops nothing.
+                  type: array
+                  default: []
+                  maxItems: 50
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [name]
+                  items:
+                    type: object
+                    required: [name]
+                    properties:
+                      name: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63 }
+                      login: { type: boolean, default: true, description: Whether the role can log in. }
+                      connectionLimit: { type: integer, minimum: -1, maximum: 262143, default: -1, description: The limit of connections to each node; -1 for none. }
+                      memberOf:
+                        description: Declared roles, or predefined ones such as pg_read_all_data and pg_monitor.
+                        type: array
+                        default: []
+                        maxItems: 50
+                        items: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63 }
+                      passwordSecret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: A Secret with the key password. By default a password is generated. }
+                backup:
+                  description: Scheduled backups and WAL archiving to S3. Adding or removing this section restarts the nodes.
+                  type: object
+                  required: [secret]
+                  properties:
+                    secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the keys endpoint, bucket, access-key-id and secret-access-key, and optionally region, prefix and ca.crt." }
+                    engine: { type: string, enum: [pgbackrest, wal-g], default: pgbackrest, description: The backup tool. WAL-G must be added to the image. }
+                    schedule: { type: string, default: "0 2 * * *", description: The cron schedule of full backups. }
+                    incremental: { type: string, description: The cron schedule of incremental backups with pgBackRest. }
+                    drills: { type: string, description: The cron schedule of restore tests. }
+                    timeZone: { type: string, default: UTC, description: The time zone of the schedules. }
+                    keep: { type: integer, minimum: 1, maximum: 9999, default: 7, description: The number of full backups to retain. }
+                restore:
+                  description: Creates the cluster from backups (point-in-time recovery). This has no effect on a cluster that has data.
+                  type: object
+                  required: [cluster]
+                  properties:
+                    cluster: { type: string, pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", maxLength: 63, description: The name of the resource that was backed up. It need not exist any longer. }
+                    namespace: { type: string, pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", maxLength: 63, description: The namespace of that resource; the default is this one. }
+                    secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: The Secret of its bucket; the default is backup.secret. }
+                    engine: { type: string, enum: [pgbackrest, wal-g], description: "Its backup tool; the default is backup.engine, or else pgbackrest." }
+                    time: { type: string, format: date-time, description: "The recovery target, such as 2026-11-22T02:57:00+01:00; the default is the end of the WAL archive." }
                 durability:
                   description: Synchronous replication, as in the cluster file.
                   type: object
@@ -135,6 +210,11 @@ spec:
                   properties:
                     maxLag: { type: string, description: The greatest replication lag of a standby that serves reads; default 10s. }
                     whenNone: { type: string, enum: [refuse, primary], description: Where reads go if no standby qualifies; default refuse. }
+                allowedDifferences:
+                  description: The findings of the alert not-ready that are intended, such as login:ROLE, as in the cluster file.
+                  type: array
+                  default: []
+                  items: { type: string }
                 nodeSelector:
                   description: The node selector of the cluster's pods.
                   type: object
@@ -161,7 +241,7 @@ spec:
                 readyNodes: { type: string }
                 primary: { type: string }
                 failover: { type: string, description: "Whether a standby would replace a failed primary: possible, refused or unknown." }
-                lastBackup: { type: string }
+                lastBackup: { type: string, description: "When the last successful backup ended, or none or unknown." }
                 summary: { type: string }
                 conditions:
                   type: array

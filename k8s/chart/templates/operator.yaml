@@ -20,6 +20,7 @@ rules:
   - { apiGroups: [""], resources: [nodes], verbs: [get] }
   - { apiGroups: [""], resources: [events], verbs: [create] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get, create, patch] }
+  - { apiGroups: [apps], resources: [deployments], verbs: [get, create, patch, delete] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [get, create, patch] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [pgbaton-coordinator], verbs: [bind] }

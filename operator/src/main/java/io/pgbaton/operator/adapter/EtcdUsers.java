@@ -1,10 +1,12 @@
 package io.pgbaton.operator.adapter;
 
+import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.etcd.EtcdAccounts;
 import io.pgbaton.connect.etcd.EtcdAccounts.Grant;
 import io.pgbaton.operations.audit.AuditKeys;
+import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operator.objects.Names;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +22,10 @@ public record EtcdUsers(EtcdAccounts accounts) {
 
     /** The user of the shared services. */
     public static final String SERVICES = "pgbaton-services";
+
+    /** The alerts that a backup-scheduler raises. It cannot change those of the coordinator. */
+    private static final List<String> SCHEDULER_ALERTS =
+            List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
 
     public void ensureControlPlane() {
         accounts.ensureAdministrator(MEMBERS);
@@ -44,6 +50,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
                         writeBelow(Key.startToken(cluster, "").path()),
                         writeBelow(Key.restoredPrefix(cluster)),
                         writeBelow(Key.upgradedPrefix(cluster)),
+                        writeBelow(PodReport.prefix(cluster)),
                         // A primary whose pod is stopped requests a switchover, which is audited.
                         new Grant(Key.switchover(cluster).path(), false, true),
                         writeBelow(AuditKeys.ENTRIES + cluster + "/"),
@@ -57,6 +64,21 @@ public record EtcdUsers(EtcdAccounts accounts) {
                                 Key.configurator(Configurator.idPrefix(cluster)).path(),
                                 Key.knownConfigurator(Configurator.idPrefix(cluster)).path())
                         .map(EtcdUsers::writeBelow);
+        // The scheduler stores the result of a requested backup in the audit log.
+        Stream<Grant> backups =
+                Stream.concat(
+                        Stream.of(
+                                writeBelow(BackupKeys.prefix(cluster)),
+                                writeBelow(AuditKeys.ENTRIES + cluster + "/"),
+                                new Grant(Key.alertsPrefix(cluster), true, false)),
+                        SCHEDULER_ALERTS.stream()
+                                .map(
+                                        alert ->
+                                                new Grant(
+                                                        Key.alert(cluster, alert, cluster).path(),
+                                                        false,
+                                                        true)));
+        accounts.ensureUser(names.backupUser(), Stream.concat(reads.stream(), backups).toList());
         accounts.ensureUser(names.nodeUser(), Stream.concat(reads.stream(), nodes).toList());
         accounts.ensureUser(names.poolUser(), Stream.concat(reads.stream(), pools).toList());
     }
@@ -64,6 +86,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
     public void deleteCluster(Names names) {
         accounts.deleteUser(names.nodeUser());
         accounts.deleteUser(names.poolUser());
+        accounts.deleteUser(names.backupUser());
     }
 
     private static Grant writeBelow(String prefix) {

@@ -11,10 +11,13 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.pgbaton.operator.objects.Digest;
 import io.pgbaton.operator.objects.SecretData;
+import io.pgbaton.operator.resource.NotAccepted;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes objects through the Kubernetes API, and never changes one that the operator has not
@@ -99,6 +102,29 @@ public record KubernetesObjects(KubernetesClient client) {
                     .update();
         }
         return values;
+    }
+
+    /**
+     * Returns the values of a Secret that a resource names.
+     *
+     * @throws NotAccepted if it does not exist
+     */
+    public Map<String, String> userSecret(String namespace, String name) {
+        Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
+        if (secret == null) {
+            throw new NotAccepted(
+                    "SecretMissing",
+                    "Secret %s/%s does not exist; create it, or correct its name in the resource"
+                            .formatted(namespace, name));
+        }
+        return SecretData.userValues(secret);
+    }
+
+    /** Sets an annotation, or removes it if the value is null. */
+    public void annotate(HasMetadata object, String name, @Nullable String value) {
+        patch(
+                object,
+                Map.of("metadata", Map.of("annotations", Collections.singletonMap(name, value))));
     }
 
     public List<Pod> pods(String namespace, Map<String, String> labels) {

@@ -13,12 +13,10 @@ import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.Refused;
 import io.pgbaton.operations.audit.Requester;
 import io.pgbaton.operations.removal.ClusterSuspension;
-import io.pgbaton.operator.adapter.NotAccepted;
 import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.ClusterFileText;
 import io.pgbaton.operator.resource.BatonCluster;
-import java.util.Collections;
-import java.util.Map;
+import io.pgbaton.operator.resource.NotAccepted;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -44,6 +42,20 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
                             .map(problem -> problem.path() + ": " + problem.reason())
                             .collect(Collectors.joining("\n")));
         }
+    }
+
+    /**
+     * Returns whether etcd records a primary for the cluster, or for a deleted resource whose
+     * volumes it continues with.
+     */
+    boolean hasData(Volumes volumes) {
+        String cluster = file.spec().name();
+        return plane.store().get(Key.topology(cluster)).isPresent()
+                || (volumes.exist()
+                        && new ClusterSuspension(plane.store(), cluster)
+                                .find()
+                                .map(SuspendedCluster::topology)
+                                .isPresent());
     }
 
     /** Returns the author of the operator's entries in the audit log. */
@@ -107,14 +119,7 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
             }
         }
         if (recover) {
-            plane.objects()
-                    .patch(
-                            resource,
-                            Map.of(
-                                    "metadata",
-                                    Map.of(
-                                            "annotations",
-                                            Collections.singletonMap(BatonCluster.RECOVER, null))));
+            plane.objects().annotate(resource, BatonCluster.RECOVER, null);
         }
     }
 

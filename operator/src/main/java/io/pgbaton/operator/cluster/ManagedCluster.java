@@ -1,12 +1,12 @@
 package io.pgbaton.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.audit.OperationResult;
 import io.pgbaton.operations.audit.Requester;
+import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operations.requests.EtcdOperations;
 import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.requests.RequestFailedException;
@@ -15,17 +15,17 @@ import io.pgbaton.operations.status.StatusReader;
 import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.resource.BatonCluster;
+import io.pgbaton.operator.status.BackupStatus;
 import io.pgbaton.operator.status.Finding;
 import io.pgbaton.operator.status.Observation;
 import io.pgbaton.operator.status.PodGroup;
+import io.pgbaton.operator.status.PodResults;
 import io.pgbaton.operator.status.Rollout;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -39,17 +39,17 @@ public final class ManagedCluster {
     private static final Logger LOG = Logger.getLogger(ManagedCluster.class);
 
     /**
-     * The interval at which an unchanged resource is applied again, to replace deleted objects and
-     * renew certificates.
+     * The interval at which an unchanged resource is applied again, to replace deleted objects,
+     * renew certificates, and read the Secrets that it names.
      */
     private static final Duration REAPPLY = Duration.ofMinutes(1);
 
     private static final String UPDATING = "Updating";
-    private static final String ZONE = "topology.kubernetes.io/zone";
 
     private final ControlPlane plane;
     private final Backoff requests = new Backoff();
-    private final Set<String> podsWithoutZone = new HashSet<>();
+    private final PodMetadata metadata;
+    private MountedFiles.@Nullable Stored files;
     private @Nullable Applied applied;
     private @Nullable String lastRequest;
 
@@ -57,6 +57,7 @@ public final class ManagedCluster {
 
     public ManagedCluster(ControlPlane plane) {
         this.plane = plane;
+        this.metadata = new PodMetadata(plane.objects());
     }
 
     public Observation reconcile(BatonCluster resource) {
@@ -72,18 +73,34 @@ public final class ManagedCluster {
                         "NotDeclared",
                         "The cluster is not declared in etcd; see the condition Accepted.");
         try {
-            labelZones(pods);
+            metadata.labelZones(pods);
             if (DeclaredFile.of(plane.store(), names.cluster()).current().isPresent()) {
                 ClusterStatus status =
                         new StatusReader(plane.monitors(), plane.clock().instant())
                                 .read(plane.store(), names.cluster());
+                Optional<MountedFiles.Stored> stored = Optional.ofNullable(files);
+                boolean adopted = status.topology() != null;
+                stored.ifPresent(
+                        current -> metadata.refreshFiles(pods, current.version(), adopted));
+                BackupStatus backups =
+                        new BackupScheduling(plane, new Blueprint(resource, plane.installation()))
+                                .reconcile(
+                                        status,
+                                        pods,
+                                        stored.map(MountedFiles.Stored::location).orElse(null));
+                PodResults results =
+                        new PodResults(
+                                pods, nodes, PodReport.readAll(plane.store(), names.cluster()));
                 return new Observation(
                         accepted,
                         nodes,
                         pools,
                         status,
                         unavailable,
-                        advance(resource, Rollout.of(status, nodes, pools, resource), pods));
+                        advance(resource, Rollout.of(status, results, pools, resource), pods),
+                        results.condition(
+                                adopted, stored.map(MountedFiles.Stored::version).orElse(null)),
+                        backups);
             }
         } catch (StoreUnavailable e) {
             unavailable =
@@ -96,7 +113,7 @@ public final class ManagedCluster {
                             "OperatorError",
                             "The operator cannot observe or update the cluster: " + e.getMessage());
         }
-        return new Observation(accepted, nodes, pools, null, unavailable, unavailable);
+        return Observation.unknown(accepted, nodes, pools, unavailable);
     }
 
     private Finding apply(BatonCluster resource) {
@@ -106,12 +123,13 @@ public final class ManagedCluster {
                 || !last.version().equals(version(resource))
                 || !last.result().isTrue()
                 || now.isAfter(last.at().plus(REAPPLY))) {
+            files = null;
             last =
                     new Applied(
                             version(resource),
                             now,
                             new Provisioning(plane, new Blueprint(resource, plane.installation()))
-                                    .run());
+                                    .run(stored -> files = stored));
             applied = last;
         }
         return last.result();
@@ -139,38 +157,6 @@ public final class ManagedCluster {
                                 .equals(set.getMetadata().getLabels().get(Names.CLUSTER_LABEL))
                 ? PodGroup.NONE
                 : PodGroup.of(set, pods);
-    }
-
-    /** Copies each pod's zone from its Kubernetes node, for the coordinators' fleet budget. */
-    private void labelZones(List<Pod> pods) {
-        podsWithoutZone.retainAll(pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
-        for (Pod pod : pods) {
-            ObjectMeta metadata = pod.getMetadata();
-            if (pod.isMarkedForDeletion() || pod.getSpec().getNodeName() == null) {
-                continue;
-            }
-            if (!metadata.getLabels().containsKey(ZONE)
-                    && !podsWithoutZone.contains(metadata.getUid())) {
-                Optional.ofNullable(
-                                plane.objects()
-                                        .client()
-                                        .nodes()
-                                        .withName(pod.getSpec().getNodeName())
-                                        .get())
-                        .map(node -> node.getMetadata().getLabels().get(ZONE))
-                        .ifPresentOrElse(
-                                zone ->
-                                        plane.objects()
-                                                .patch(
-                                                        pod,
-                                                        Map.of(
-                                                                "metadata",
-                                                                Map.of(
-                                                                        "labels",
-                                                                        Map.of(ZONE, zone)))),
-                                () -> podsWithoutZone.add(metadata.getUid()));
-            }
-        }
     }
 
     /** Takes the next step of the rollout, and returns the condition Progressing. */

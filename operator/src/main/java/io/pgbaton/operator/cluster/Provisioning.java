@@ -2,33 +2,31 @@ package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operator.adapter.KubernetesObjects;
-import io.pgbaton.operator.adapter.NotAccepted;
 import io.pgbaton.operator.objects.Blueprint;
-import io.pgbaton.operator.objects.ConfigFiles;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.NodeSet;
 import io.pgbaton.operator.objects.Policies;
 import io.pgbaton.operator.objects.PoolSet;
-import io.pgbaton.operator.objects.Roles;
 import io.pgbaton.operator.objects.SecretData;
 import io.pgbaton.operator.objects.Secrets;
 import io.pgbaton.operator.objects.Services;
 import io.pgbaton.operator.pki.Authority;
 import io.pgbaton.operator.pki.Subject;
+import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.resource.NotAccepted;
 import io.pgbaton.operator.status.Finding;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,13 +34,16 @@ import java.util.stream.Stream;
 /**
  * Creates or updates the objects of one resource, and its cluster file. Every step can be repeated.
  */
-public record Provisioning(ControlPlane plane, Blueprint blueprint) {
+record Provisioning(ControlPlane plane, Blueprint blueprint) {
 
-    /** Applies the resource, and returns the condition Accepted. */
-    public Finding run() {
+    /**
+     * Applies the resource, and returns the condition Accepted.
+     *
+     * @param onStored called if the pods' files have been stored
+     */
+    Finding run(Consumer<MountedFiles.Stored> onStored) {
         try {
-            apply();
-            return Finding.yes("Applied", "The resource has been applied.");
+            return apply(onStored);
         } catch (NotAccepted e) {
             return Finding.no(e.reason(), String.valueOf(e.getMessage()));
         } catch (KubernetesClientException e) {
@@ -58,7 +59,7 @@ public record Provisioning(ControlPlane plane, Blueprint blueprint) {
         }
     }
 
-    private void apply() {
+    private Finding apply(Consumer<MountedFiles.Stored> onStored) {
         KubernetesObjects objects = plane.objects();
         Names names = blueprint.names();
         Volumes volumes = Volumes.of(objects, blueprint);
@@ -76,13 +77,12 @@ public record Provisioning(ControlPlane plane, Blueprint blueprint) {
         Authority authority = plane.authority().get();
         certificate(Secrets.NODE_TLS, Secrets.nodes(names), authority);
         certificate(Secrets.POOL_TLS, Secrets.pools(names), authority);
-        Secret application =
-                Secrets.application(
-                        blueprint,
-                        Objects.requireNonNull(passwords.get(Roles.APPLICATION)),
-                        authority.certificatePem());
-        objects.updateSecret(application.getMetadata(), _ -> SecretData.values(application));
-        Stream.of(Policies.of(blueprint), ConfigFiles.of(blueprint), Services.of(blueprint))
+        if (blueprint.spec().backup() != null) {
+            certificate(Secrets.SCHEDULER_TLS, Secrets.scheduler(names), authority);
+        }
+        MountedFiles files =
+                new MountedFiles(plane, blueprint, passwords, declaration.hasData(volumes));
+        Stream.of(Policies.of(blueprint), Services.of(blueprint))
                 .<HasMetadata>flatMap(List::stream)
                 .forEach(objects::apply);
 
@@ -90,12 +90,23 @@ public record Provisioning(ControlPlane plane, Blueprint blueprint) {
         // The file comes before the pods: a new node must be declared when it starts, and a node is
         // removed only if the file may drop it.
         declaration.store(volumes);
+        MountedFiles.Stored stored = files.store();
+        onStored.accept(stored);
         objects.apply(nodes);
         objects.apply(PoolSet.of(blueprint));
         deleteServicesOfRemovedNodes();
+        if (blueprint.spec().backup() == null) {
+            new BackupScheduling(plane, blueprint).remove();
+        }
         if (notEnlarged.isPresent()) {
             throw notEnlarged.get();
         }
+        return Finding.yes(
+                "Applied",
+                "The resource has been applied."
+                        + (stored.restoreIgnored()
+                                ? " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/kubernetes-backups.md."
+                                : ""));
     }
 
     private static void keepClaimTemplate(StatefulSet existing, StatefulSet wanted) {

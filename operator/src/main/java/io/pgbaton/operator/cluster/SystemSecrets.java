@@ -6,10 +6,10 @@ import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Installation;
 import io.pgbaton.operator.objects.Names;
-import io.pgbaton.operator.objects.Roles;
 import io.pgbaton.operator.objects.SecretData;
 import io.pgbaton.operator.pki.Authority;
 import io.pgbaton.operator.pki.Subject;
+import io.pgbaton.operator.postgres.Roles;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -126,16 +126,10 @@ public record SystemSecrets(KubernetesObjects objects, String namespace) {
             objects.pods(namespace, Map.of("pgbaton.io/reads-passwords", "yes"))
                     .forEach(
                             pod ->
-                                    objects.patch(
+                                    objects.annotate(
                                             pod,
-                                            Map.of(
-                                                    "metadata",
-                                                    Map.of(
-                                                            "annotations",
-                                                            Map.of(
-                                                                    "pgbaton.io/passwords-changed",
-                                                                    UUID.randomUUID()
-                                                                            .toString())))));
+                                            "pgbaton.io/passwords-changed",
+                                            UUID.randomUUID().toString()));
         }
     }
 

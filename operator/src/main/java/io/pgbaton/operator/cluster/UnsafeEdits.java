@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
-import io.pgbaton.operator.adapter.NotAccepted;
+import io.pgbaton.operator.resource.NotAccepted;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.pgbaton.operator.postgres.ExtensionSettings;
+import io.pgbaton.operator.postgres.Roles;
+import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +26,12 @@ public final class ClusterFileText {
     private ClusterFileText() {}
 
     public static String of(Blueprint blueprint) {
+        BackupSpec backup = blueprint.spec().backup();
+        return of(blueprint, backup == null ? Map.of() : RepositoryFiles.section(backup));
+    }
+
+    /** Returns the file with this section {@code backup}. */
+    static String of(Blueprint blueprint, Map<String, Object> backup) {
         Names names = blueprint.names();
         BatonClusterSpec wanted = blueprint.spec();
         Map<String, Object> failover = new TreeMap<>(wanted.failover());
@@ -49,11 +58,14 @@ public final class ClusterFileText {
                                         "options",
                                         TLS)));
         spec.put("failover", failover);
+        if (!wanted.allowedDifferences().isEmpty()) {
+            spec.put("allowedDifferences", wanted.allowedDifferences());
+        }
         spec.put("rejoin", Map.of("reclone", "automatic"));
         spec.put(
                 "pools",
                 IntStream.range(0, wanted.pools())
-                        .mapToObj(number -> pool(names, number, wanted.database()))
+                        .mapToObj(number -> pool(names, number, wanted.databaseNames()))
                         .toList());
         Map.of(
                         "durability",
@@ -61,7 +73,9 @@ public final class ClusterFileText {
                         "reads",
                         wanted.reads(),
                         "parameters",
-                        wanted.parameters())
+                        ExtensionSettings.others(wanted.parameters()),
+                        "backup",
+                        backup)
                 .forEach(
                         (key, section) -> {
                             if (!section.isEmpty()) {
@@ -91,14 +105,20 @@ public final class ClusterFileText {
         }
     }
 
-    private static Map<String, Object> pool(Names names, int number, String database) {
+    private static Map<String, Object> pool(Names names, int number, List<String> databases) {
         return Map.of(
-                "name", names.pool(number),
-                "type", "pgbouncer",
-                "admin", names.poolHost(number) + ":6432",
-                "databases", List.of(database),
-                "fragment", names.fragment(),
-                "credentials", login(names, Roles.POOL_ADMIN));
+                "name",
+                names.pool(number),
+                "type",
+                "pgbouncer",
+                "admin",
+                names.poolHost(number) + ":6432",
+                "databases",
+                databases,
+                "fragment",
+                names.fragment(),
+                "credentials",
+                login(names, Roles.POOL_ADMIN));
     }
 
     private static Map<String, Object> login(Names names, String role) {

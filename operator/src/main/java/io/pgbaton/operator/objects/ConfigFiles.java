@@ -2,6 +2,8 @@ package io.pgbaton.operator.objects;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.pgbaton.operator.postgres.HbaRules;
+import io.pgbaton.operator.postgres.Roles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,11 +18,20 @@ public final class ConfigFiles {
     static final String POSTGRES = "postgres";
     static final String PGBOUNCER = "pgbouncer";
 
+    /**
+     * Includes the files that each pod writes when it starts, so that a running server keeps its
+     * settings.
+     */
+    private static final String POD_SETTINGS =
+            "include_if_exists '/run/pgbaton/pod.conf'\ninclude_if_exists '/run/pgbaton/extensions.conf'\n";
+
     private ConfigFiles() {}
 
     public static List<ConfigMap> of(Blueprint blueprint) {
         Names names = blueprint.names();
-        String postgres = base("postgresql.conf").replaceAll("(?m)^archive_.*\n", "");
+        String postgres =
+                base("postgresql.conf").replaceAll("(?m)^archive_(mode|command).*\n", "")
+                        + POD_SETTINGS;
         String pgbouncer =
                 base("pgbouncer.ini")
                         .replace("/run/pgbouncer/databases.ini", names.fragment())
@@ -29,7 +40,11 @@ public final class ConfigFiles {
                 configMap(
                         blueprint,
                         POSTGRES,
-                        Map.of("postgresql.conf", postgres, "pg_hba.conf", base("pg_hba.conf"))),
+                        Map.of(
+                                "postgresql.conf",
+                                postgres,
+                                "pg_hba.conf",
+                                HbaRules.file(base("pg_hba.conf"), blueprint.spec()))),
                 configMap(blueprint, PGBOUNCER, Map.of("pgbouncer.ini", pgbouncer)));
     }
 

@@ -21,6 +21,7 @@ public record Names(String namespace, String name) {
     public static final String COMPONENT_LABEL = "app.kubernetes.io/name";
     public static final String POSTGRES = "postgres";
     public static final String PGBOUNCER = "pgbouncer";
+    public static final String SCHEDULER = "backup-scheduler";
 
     /**
      * Leaves room for the hash and for a suffix within the 64 characters of a certificate's common
@@ -87,6 +88,10 @@ public record Names(String namespace, String name) {
         return cluster() + ".nodes";
     }
 
+    public String backupUser() {
+        return cluster() + ".backups";
+    }
+
     public String poolUser() {
         return cluster() + ".pools";
     }
@@ -119,7 +124,7 @@ public record Names(String namespace, String name) {
                         "pgbaton"));
     }
 
-    /** Returns the labels that select the cluster's PostgreSQL or PgBouncer pods. */
+    /** Returns the labels that select the cluster's pods of one component. */
     public Map<String, String> selector(String component) {
         return new TreeMap<>(Map.of(CLUSTER_LABEL, cluster(), COMPONENT_LABEL, component));
     }

@@ -10,12 +10,20 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.pgbaton.operator.postgres.ExtensionSettings;
+import io.pgbaton.operator.postgres.Roles;
+import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.BatonClusterSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the StatefulSet of a cluster's PostgreSQL nodes. */
@@ -23,16 +31,23 @@ public final class NodeSet {
 
     private static final long SHUTDOWN_SECONDS = 300;
 
+    private static final String ARCHIVE_COMMAND = "PGBATON_ARCHIVE_COMMAND";
+
     private NodeSet() {}
 
     public static StatefulSet of(Blueprint blueprint) {
         Names names = blueprint.names();
         BatonClusterSpec spec = blueprint.spec();
         List<String> restartOnChangeOf =
-                List.of(
-                        Objects.requireNonNullElse(spec.imageTag(), ""),
-                        amount(spec.resources().cpu()),
-                        amount(spec.resources().memory()));
+                new ArrayList<>(
+                        List.of(
+                                Objects.requireNonNullElse(spec.imageTag(), ""),
+                                amount(spec.resources().cpu()),
+                                amount(spec.resources().memory())));
+        // A field that is not used must not change the hash that earlier versions computed.
+        Stream.of(ExtensionSettings.file(spec.parameters()), engine(spec).orElse(""))
+                .filter(value -> !value.isEmpty())
+                .forEach(restartOnChangeOf::add);
         return Pods.statefulSet(
                         blueprint,
                         names.name(),
@@ -45,6 +60,28 @@ public final class NodeSet {
                 .withVolumeClaimTemplates(claim(blueprint))
                 .endSpec()
                 .build();
+    }
+
+    /**
+     * Returns the image of a node's pod, or empty if that pod does not archive its WAL with this
+     * tool.
+     */
+    public static Optional<String> imageIfArchiving(Pod pod, String engine) {
+        return pod.getSpec().getContainers().stream()
+                .filter(
+                        container ->
+                                container.getEnv().stream()
+                                        .anyMatch(
+                                                one ->
+                                                        one.getName().equals(ARCHIVE_COMMAND)
+                                                                && String.valueOf(one.getValue())
+                                                                        .contains(engine)))
+                .map(Container::getImage)
+                .findAny();
+    }
+
+    private static Optional<String> engine(BatonClusterSpec spec) {
+        return Optional.ofNullable(spec.backup()).map(BackupSpec::engine);
     }
 
     /** Returns the same text for equal quantities, such as 1Gi and 1024Mi. */
@@ -83,17 +120,48 @@ public final class NodeSet {
                                         .map(role -> file(role, role)),
                                 Stream.of(file(Roles.CONTROL, names.passwordFile(Roles.CONTROL))))
                         .toList();
-        return Pods.pod(blueprint, Names.POSTGRES)
-                .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
-                .withContainers(postgres(blueprint))
-                .withVolumes(
-                        secret("passwords", names.object(Secrets.PASSWORDS), passwords),
-                        secret("tls", names.object(Secrets.NODE_TLS), List.of()),
-                        Pods.configMap("configuration", names.object(ConfigFiles.POSTGRES)),
-                        inMemory("private"),
-                        inMemory("sockets"),
-                        inMemory("memory"),
-                        Pods.onDisk("tmp"))
+        Volume repository = secret("repository", names.object(Secrets.REPOSITORY), List.of());
+        repository.getSecret().setOptional(blueprint.spec().backup() == null);
+        PodSpecBuilder pod =
+                Pods.pod(blueprint, Names.POSTGRES)
+                        .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
+                        .withContainers(postgres(blueprint))
+                        .withVolumes(
+                                secret("passwords", names.object(Secrets.PASSWORDS), passwords),
+                                secret("tls", names.object(Secrets.NODE_TLS), List.of()),
+                                Pods.configMap("configuration", names.object(ConfigFiles.POSTGRES)),
+                                secret("setup", names.object(Secrets.SETUP), List.of()),
+                                repository,
+                                inMemory("private"),
+                                inMemory("sockets"),
+                                inMemory("memory"),
+                                Pods.onDisk("tmp"));
+        if (engine(blueprint.spec()).filter(BackupSpec.PGBACKREST::equals).isPresent()) {
+            pod.addToContainers(pgBackRestServer(blueprint))
+                    .addToVolumes(Pods.onDisk("pgbackrest"));
+        }
+        return pod.build();
+    }
+
+    /** Returns the server through which the backup-scheduler reads the data directory. */
+    private static Container pgBackRestServer(Blueprint blueprint) {
+        return Pods.container(
+                        blueprint,
+                        "pgbackrest",
+                        blueprint.installation().image("postgres", blueprint.spec().imageTag()))
+                .withCommand("tini", "--", "pgbaton-reload", Pods.TLS, "--", "pgbackrest")
+                .withArgs(
+                        "--config=" + RepositoryFiles.path(BackupSpec.PGBACKREST, Pods.REPOSITORY),
+                        "server")
+                .withResources(
+                        Pods.resources(
+                                new Quantity("10m"), new Quantity("32Mi"), new Quantity("512Mi")))
+                .withVolumeMounts(
+                        mount("data", "/var/lib/postgresql"),
+                        mount("sockets", "/run/postgresql"),
+                        mount("tls", Pods.TLS),
+                        mount("repository", Pods.REPOSITORY),
+                        mount("pgbackrest", "/tmp"))
                 .build();
     }
 
@@ -113,6 +181,13 @@ public final class NodeSet {
                         variable("PGBATON_FIRST_NODE", names.node(0)),
                         variable("PGBATON_FIRST_HOST", names.host(names.node(0))),
                         variable("PGBATON_DATABASES", spec.database()),
+                        variable(
+                                ARCHIVE_COMMAND,
+                                engine(spec).map(RepositoryFiles::archiveCommand).orElse("")),
+                        variable(
+                                "PGBATON_EXTENSION_SETTINGS",
+                                ExtensionSettings.file(spec.parameters())),
+                        Pods.field("PGBATON_POD_UID", "metadata.uid"),
                         variable("PGBATON_MONITORS", ""))
                 .addNewPort()
                 .withName("postgres")
@@ -136,6 +211,8 @@ public final class NodeSet {
                         mount("passwords", Pods.PASSWORDS),
                         mount("tls", Pods.TLS),
                         mount("configuration", "/etc/pgbaton"),
+                        mount("setup", Pods.SETUP),
+                        mount("repository", Pods.REPOSITORY),
                         mount("private", "/run/pgbaton"),
                         mount("sockets", "/run/postgresql"),
                         mount("memory", "/dev/shm"),

@@ -2,6 +2,7 @@ package io.pgbaton.operator.objects;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
@@ -24,7 +25,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.util.List;
 
-/** The parts that the pods of the nodes and of the pools have in common. */
+/** The parts that a cluster's pods have in common. */
 public final class Pods {
 
     /**
@@ -35,6 +36,9 @@ public final class Pods {
 
     static final String TLS = "/run/secrets/tls";
     static final String PASSWORDS = "/run/secrets/pgbaton";
+
+    static final String REPOSITORY = "/run/secrets/repository";
+    static final String SETUP = "/run/secrets/setup";
 
     private static final long POSTGRES_USER = 999;
     private static final int OWNER_READS = 0400;
@@ -75,6 +79,7 @@ public final class Pods {
                 .addToLabels(names.labels())
                 .addToLabels(names.selector(component))
                 .addToAnnotations(SPEC_HASH, hash)
+                .addToAnnotations("kubectl.kubernetes.io/default-container", component)
                 .endMetadata()
                 .withSpec(pod)
                 .endTemplate()
@@ -155,7 +160,18 @@ public final class Pods {
     }
 
     static EnvVar variable(String name, String value) {
-        return new EnvVar(name, value, null);
+        // Kubernetes would expand $(NAME).
+        return new EnvVar(name, value.replace("$", "$$"), null);
+    }
+
+    /** Returns a variable with a field of the pod, such as {@code metadata.name}. */
+    static EnvVar field(String name, String path) {
+        return new EnvVarBuilder()
+                .withName(name)
+                .withNewValueFrom()
+                .withNewFieldRef("v1", path)
+                .endValueFrom()
+                .build();
     }
 
     static ResourceRequirements resources(Quantity cpu, Quantity memory, Quantity memoryLimit) {

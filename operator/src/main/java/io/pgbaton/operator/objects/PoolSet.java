@@ -6,16 +6,11 @@ import static io.pgbaton.operator.objects.Pods.secret;
 import static io.pgbaton.operator.objects.Pods.variable;
 
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.pgbaton.operator.postgres.Roles;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Builds the StatefulSet of a cluster's PgBouncers, each with a pool-configurator. */
 public final class PoolSet {
@@ -55,10 +50,7 @@ public final class PoolSet {
                 .withInitContainers(configurator(blueprint))
                 .withContainers(pgbouncer(blueprint))
                 .withVolumes(
-                        secret(
-                                "passwords",
-                                passwords,
-                                users().map(role -> file(role, role)).toList()),
+                        secret("passwords", names.object(Secrets.POOL_USERS), List.of()),
                         secret(
                                 "console",
                                 passwords,
@@ -75,36 +67,17 @@ public final class PoolSet {
                 .build();
     }
 
-    private static Stream<String> users() {
-        return Stream.of(Roles.APPLICATION, Roles.MONITOR, Roles.POOL_ADMIN);
-    }
-
     /** A sidecar container: it starts before PgBouncer and stops after it. */
     private static Container configurator(Blueprint blueprint) {
-        return Pods.container(
+        return ServiceContainer.of(
                         blueprint,
                         "pool-configurator",
-                        blueprint.installation().image("pgbaton", null))
+                        blueprint.installation().image("pgbaton", null),
+                        CONFIGURATOR_PORT)
                 .withRestartPolicy("Always")
-                .withArgs("pool-configurator")
-                .withEnv(Pods.etcdSettings(blueprint.installation()))
                 .addToEnv(
-                        podName("PGBATON_INSTANCE"),
-                        podName("PGBATON_POOLS"),
-                        variable("PGBATON_ONLY_CLUSTER", blueprint.names().cluster()),
-                        variable("PGBATON_HOSTS_FILE", "/run/pgbouncer/hosts"),
-                        variable("QUARKUS_HTTP_HOST", "0.0.0.0"),
-                        variable("PGBATON_HTTP_TLS_CERTIFICATE", Pods.TLS + "/tls.crt"),
-                        variable("PGBATON_HTTP_TLS_KEY", Pods.TLS + "/tls.key"),
-                        variable("PGBATON_HTTP_TOKEN_FILE", Pods.PASSWORDS + "/" + Roles.TOKEN))
-                .addNewPort()
-                .withName("http")
-                .withContainerPort(CONFIGURATOR_PORT)
-                .endPort()
-                .withStartupProbe(live(2, 300))
-                // A restart would slow a busy host down further, so only five minutes without an
-                // answer cause one.
-                .withLivenessProbe(live(30, 10))
+                        Pods.field("PGBATON_POOLS", "metadata.name"),
+                        variable("PGBATON_HOSTS_FILE", "/run/pgbouncer/hosts"))
                 .withResources(
                         Pods.resources(
                                 new Quantity("50m"), new Quantity("192Mi"), new Quantity("384Mi")))
@@ -123,7 +96,7 @@ public final class PoolSet {
                         Names.PGBOUNCER,
                         blueprint.installation().image("pgbouncer", null))
                 .withEnv(
-                        variable("PGBOUNCER_USERS", users().collect(Collectors.joining(" "))),
+                        variable("PGBOUNCER_AUTH_FILE", Pods.PASSWORDS + "/" + Secrets.AUTH_FILE),
                         variable("PGBOUNCER_FRAGMENT", fragment))
                 .addNewPort()
                 .withName("pgbouncer")
@@ -156,28 +129,6 @@ public final class PoolSet {
                 .withSubPath("hosts")
                 .withReadOnly(true)
                 .endVolumeMount()
-                .build();
-    }
-
-    private static EnvVar podName(String variable) {
-        return new EnvVarBuilder()
-                .withName(variable)
-                .withNewValueFrom()
-                .withNewFieldRef("v1", "metadata.name")
-                .endValueFrom()
-                .build();
-    }
-
-    private static Probe live(int periodSeconds, int failures) {
-        return new ProbeBuilder()
-                .withNewHttpGet()
-                .withPath("/q/health/live")
-                .withNewPort("http")
-                .withScheme("HTTPS")
-                .endHttpGet()
-                .withPeriodSeconds(periodSeconds)
-                .withTimeoutSeconds(30)
-                .withFailureThreshold(failures)
                 .build();
     }
 }

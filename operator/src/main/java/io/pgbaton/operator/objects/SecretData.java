@@ -3,6 +3,10 @@ package io.pgbaton.operator.objects;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.pgbaton.cluster.text.UserFile;
+import io.pgbaton.operator.resource.NotAccepted;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -36,6 +40,31 @@ public final class SecretData {
                                         new String(
                                                 Base64.getDecoder().decode(value),
                                                 StandardCharsets.UTF_8)));
+        return values;
+    }
+
+    /**
+     * Returns the values of a user's Secret. They often come from files, so a byte order mark and
+     * final line breaks are removed.
+     *
+     * @throws NotAccepted if a value is not text
+     */
+    public static Map<String, String> userValues(Secret secret) {
+        Map<String, String> values = new TreeMap<>();
+        for (Map.Entry<String, String> entry : secret.getData().entrySet()) {
+            try {
+                String text =
+                        UserFile.read(
+                                new ByteArrayInputStream(
+                                        Base64.getDecoder().decode(entry.getValue())));
+                values.put(entry.getKey(), text.replaceFirst("[\r\n]+$", ""));
+            } catch (IOException e) {
+                throw new NotAccepted(
+                        "InvalidSecret",
+                        "the key %s of Secret %s is not text; store it as UTF-8"
+                                .formatted(entry.getKey(), secret.getMetadata().getName()));
+            }
+        }
         return values;
     }
 

@@ -1,11 +1,14 @@
 package io.pgbaton.operator.objects;
 
-import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.pgbaton.operator.pki.Subject;
+import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,46 +19,86 @@ public final class Secrets {
     public static final String PASSWORDS = "passwords";
     public static final String NODE_TLS = "postgres-tls";
     public static final String POOL_TLS = "pgbouncer-tls";
+    public static final String SCHEDULER_TLS = "scheduler-tls";
+
+    /** The Secret with the backup tools' configuration. */
+    public static final String REPOSITORY = "repository";
+
+    /** The Secret with the nodes' SQL script, and the source of a new cluster's data. */
+    public static final String SETUP = "postgres-setup";
+
+    public static final String POOL_USERS = "pgbouncer-users";
+
+    static final String AUTH_FILE = "users";
 
     private Secrets() {}
 
-    /** Returns the Secret from which applications read their connection settings. */
-    public static Secret application(Blueprint blueprint, String password, String authority) {
+    /**
+     * Returns the metadata of the Secret from which applications read a role's connection settings.
+     */
+    public static ObjectMeta ofRole(Blueprint blueprint, String role) {
+        return blueprint.kept(
+                blueprint
+                        .names()
+                        .object(
+                                role.equals(Roles.APPLICATION)
+                                        ? role
+                                        : "role-" + role.replace('_', '-')));
+    }
+
+    /**
+     * Returns a role's connection settings. They name the first database that a further role owns,
+     * and otherwise {@code spec.database}.
+     */
+    public static Map<String, String> connection(
+            Blueprint blueprint, String role, String password, String authority) {
         Names names = blueprint.names();
         String host = names.host(names.object(Services.READ_WRITE));
-        String database = blueprint.spec().database();
-        String address = host + ":" + Services.POOL_PORT + "/" + database;
+        String database =
+                blueprint.spec().databases().stream()
+                        .filter(one -> one.owner().equals(role) && !role.equals(Roles.APPLICATION))
+                        .map(BatonClusterSpec.Database::name)
+                        .findFirst()
+                        .orElse(blueprint.spec().database());
+        String address = host + ":" + Services.POOL_PORT + "/" + database + "?sslmode=require";
         String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
-        return SecretData.secret(
-                blueprint.kept(names.object("app")),
-                Map.of(
-                        "uri",
-                        "postgresql://"
-                                + Roles.APPLICATION
-                                + ":"
-                                + encoded
-                                + "@"
-                                + address
-                                + "?sslmode=require",
-                        "jdbc-uri",
-                        "jdbc:postgresql://"
-                                + address
-                                + "?sslmode=require&user="
-                                + Roles.APPLICATION
-                                + "&password="
-                                + encoded,
-                        "host",
-                        host,
-                        "port",
-                        String.valueOf(Services.POOL_PORT),
-                        "dbname",
-                        database,
-                        "username",
-                        Roles.APPLICATION,
-                        "password",
-                        password,
-                        "ca.crt",
-                        authority));
+        return Map.of(
+                "uri",
+                "postgresql://" + role + ":" + encoded + "@" + address,
+                "jdbc-uri",
+                "jdbc:postgresql://" + address + "&user=" + role + "&password=" + encoded,
+                "host",
+                host,
+                "port",
+                String.valueOf(Services.POOL_PORT),
+                "dbname",
+                database,
+                "username",
+                role,
+                "password",
+                password,
+                "ca.crt",
+                authority);
+    }
+
+    /** Returns the values of the Secret {@link #POOL_USERS}: PgBouncer's {@code auth_file}. */
+    public static Map<String, String> poolUsers(Map<String, String> passwords) {
+        StringBuilder file = new StringBuilder();
+        new TreeMap<>(passwords)
+                .forEach(
+                        (role, password) ->
+                                file.append(
+                                        "\"%s\" \"%s\"\n"
+                                                .formatted(role, password.replace("\"", "\"\""))));
+        return Map.of(AUTH_FILE, file.toString());
+    }
+
+    /**
+     * Returns the certificate of the backup-scheduler, as a client of etcd and of pgBackRest on the
+     * nodes.
+     */
+    public static Subject scheduler(Names names) {
+        return new Subject(names.backupUser(), List.of(Subject.ETCD_CLIENT, "localhost"));
     }
 
     /** Returns the certificate of the nodes, for PostgreSQL and as a client of etcd. */

@@ -15,6 +15,7 @@ public final class Services {
     static final String NODES = "nodes";
     static final int POSTGRES_PORT = 5432;
     static final int POOL_PORT = 6432;
+    private static final int PGBACKREST_PORT = 8432;
 
     private Services() {}
 
@@ -48,6 +49,10 @@ public final class Services {
             all.add(
                     nodes(blueprint, node, Map.of("statefulset.kubernetes.io/pod-name", node))
                             .editSpec()
+                            .addNewPort()
+                            .withName("pgbackrest")
+                            .withPort(PGBACKREST_PORT)
+                            .endPort()
                             .withPublishNotReadyAddresses(true)
                             .endSpec()
                             .build());

@@ -1,4 +1,4 @@
-package io.pgbaton.operator.objects;
+package io.pgbaton.operator.postgres;
 
 import java.util.List;
 

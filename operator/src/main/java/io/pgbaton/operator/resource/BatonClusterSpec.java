@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,15 @@ public record BatonClusterSpec(
         Storage storage,
         Resources resources,
         Map<String, Object> parameters,
+        List<String> pgHba,
+        List<Database> databases,
+        List<Role> roles,
+        @Nullable BackupSpec backup,
+        @Nullable RestoreSpec restore,
         Map<String, Object> durability,
         Map<String, Object> failover,
         Map<String, Object> reads,
+        List<String> allowedDifferences,
         Map<String, String> nodeSelector,
         List<Toleration> tolerations) {
 
@@ -42,4 +49,29 @@ public record BatonClusterSpec(
     /** The CPU request and the memory of each node. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Resources(Quantity cpu, Quantity memory) {}
+
+    /** A database, and the extensions that it must have. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Database(String name, String owner, List<String> extensions) {}
+
+    /**
+     * A role that is not a superuser.
+     *
+     * @param passwordSecret the Secret whose key {@code password} has the password; null for a
+     *     generated one
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Role(
+            String name,
+            boolean login,
+            int connectionLimit,
+            List<String> memberOf,
+            @Nullable String passwordSecret) {}
+
+    /** Returns the names of all databases, beginning with {@code database}. */
+    public List<String> databaseNames() {
+        return Stream.concat(Stream.of(database), databases.stream().map(Database::name))
+                .distinct()
+                .toList();
+    }
 }

@@ -1,4 +1,4 @@
-package io.pgbaton.operator.adapter;
+package io.pgbaton.operator.resource;
 
 /** Thrown when a resource cannot be applied as it is. What was applied before keeps running. */
 public final class NotAccepted extends RuntimeException {
@@ -19,5 +19,10 @@ public final class NotAccepted extends RuntimeException {
 
     public String reason() {
         return reason;
+    }
+
+    /** Returns the exception for an invalid field, such as {@code spec.roles}. */
+    public static NotAccepted invalid(String field, String problem) {
+        return new NotAccepted("InvalidSpec", field + ": " + problem);
     }
 }

@@ -22,4 +22,8 @@ public record Finding(String status, String reason, String message) {
     public boolean isTrue() {
         return status.equals("True");
     }
+
+    public boolean isFalse() {
+        return status.equals("False");
+    }
 }

@@ -16,4 +16,14 @@ public record Observation(
         PodGroup pools,
         @Nullable ClusterStatus cluster,
         Finding unavailable,
-        Finding progressing) {}
+        Finding progressing,
+        Finding configured,
+        BackupStatus backups) {
+
+    /** Returns the observation of a cluster whose state cannot be read. */
+    public static Observation unknown(
+            Finding accepted, PodGroup nodes, PodGroup pools, Finding why) {
+        return new Observation(
+                accepted, nodes, pools, null, why, why, why, new BackupStatus(why, "unknown"));
+    }
+}

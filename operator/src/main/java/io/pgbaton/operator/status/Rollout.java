@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operator.objects.Names;
+import io.pgbaton.operator.postgres.ExtensionSettings;
 import io.pgbaton.operator.resource.BatonCluster;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +56,7 @@ public record Rollout(
     }
 
     public static Rollout of(
-            ClusterStatus status, PodGroup nodes, PodGroup pools, BatonCluster resource) {
+            ClusterStatus status, PodResults results, PodGroup pools, BatonCluster resource) {
         List<String> kept =
                 IntStream.range(0, resource.getSpec().nodes())
                         .mapToObj(Names.of(resource)::node)
@@ -64,13 +65,25 @@ public record Rollout(
         ParameterReport parameters = status.parameters();
         List<String> pending = pendingParameters(status);
         return new Rollout(
-                nodes,
+                results.nodes(),
                 pools,
                 topology == null ? null : topology.primary(),
-                blocker(status),
+                results.rejectedSettings().orElse(blocker(status)),
                 pending,
-                parameters != null || resource.getSpec().parameters().isEmpty(),
+                parameters != null
+                        ? reachedAllToRestart(parameters, results.nodes())
+                        : ExtensionSettings.others(resource.getSpec().parameters()).isEmpty(),
                 kept);
+    }
+
+    /**
+     * Returns whether the coordinator has set the parameters on each running node whose pod will be
+     * replaced. Any other would need a second restart, and perhaps a second switchover.
+     */
+    static boolean reachedAllToRestart(ParameterReport report, PodGroup nodes) {
+        List<String> toRestart = nodes.names(pod -> pod.ready() && pod.changed());
+        return report.nodes().stream()
+                .noneMatch(node -> node.unknown() != null && toRestart.contains(node.node()));
     }
 
     /** Returns the nodes that need a restart for a changed parameter. */
@@ -132,7 +145,7 @@ public record Rollout(
     /**
      * Returns a pod that fails with the previous values, and would otherwise block the values that
      * repair it. A pod that has started is replaced only while all others are ready, because its
-     * replacement may fail too.
+     * replacement may fail too, or while the cluster is being created.
      */
     private Optional<String> stuckPod(PodGroup group) {
         boolean onlyUnready =
@@ -146,7 +159,7 @@ public record Rollout(
                                         && !pod.terminating()
                                         && (pod.unstarted()
                                                 || (!pod.ready()
-                                                        && onlyUnready
+                                                        && (onlyUnready || primary == null)
                                                         && !pod.name().equals(primary)
                                                         && blocker == null)))
                 .stream()

@@ -46,6 +46,15 @@ public final class StatusEvents {
                                     + before.primary()
                                     + " as the primary."));
         }
+        if (!after.lastBackup().equals(before.lastBackup())
+                && isBackedUp(before)
+                && isBackedUp(after)) {
+            notices.add(
+                    new Notice(
+                            false,
+                            "BackupCompleted",
+                            "A backup ended at " + after.lastBackup() + "."));
+        }
         after.conditions().stream()
                 .filter(
                         now ->
@@ -61,9 +70,21 @@ public final class StatusEvents {
         return notices;
     }
 
+    private static boolean isBackedUp(BatonClusterStatus status) {
+        return status.condition(StatusReport.BACKED_UP)
+                .filter(one -> one.status().equals("True"))
+                .isPresent();
+    }
+
     private static Notice notice(Condition condition) {
+        boolean failed =
+                condition.reason().equals(BackupStatus.FAILING)
+                        || (condition.type().equals(StatusReport.CONFIGURED)
+                                && condition.status().equals("False"));
         return new Notice(
-                NORMALLY_TRUE.contains(condition.type()) && !condition.status().equals("True"),
+                failed
+                        || (NORMALLY_TRUE.contains(condition.type())
+                                && !condition.status().equals("True")),
                 condition.reason(),
                 condition.type() + " is " + condition.status() + ": " + condition.message());
     }

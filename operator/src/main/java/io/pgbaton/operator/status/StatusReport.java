@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public record StatusReport(Observation seen) {
 
     public static final String ACCEPTED = "Accepted";
+    public static final String CONFIGURED = "Configured";
     public static final String READY = "Ready";
     public static final String HEALTHY = "Healthy";
     public static final String FAILOVER_POSSIBLE = "FailoverPossible";
@@ -47,10 +48,11 @@ public record StatusReport(Observation seen) {
         Finding failover = ofCluster(StatusReport::failoverPossible);
         Map<String, Finding> findings = new LinkedHashMap<>();
         findings.put(ACCEPTED, seen.accepted());
+        findings.put(CONFIGURED, seen.configured());
         findings.put(READY, ofCluster(this::ready));
         findings.put(HEALTHY, healthy);
         findings.put(FAILOVER_POSSIBLE, failover);
-        findings.put(BACKED_UP, Finding.no("NotConfigured", "No backups are taken."));
+        findings.put(BACKED_UP, seen.backups().condition());
         findings.put(PROGRESSING, seen.progressing());
         findings.put(RESTART_PENDING, ofCluster(this::restartPending));
         List<Condition> conditions = new ArrayList<>();
@@ -84,13 +86,22 @@ public record StatusReport(Observation seen) {
                     case "False" -> "refused";
                     default -> "unknown";
                 },
-                "none",
-                !seen.accepted().isTrue()
-                        ? seen.accepted().reason()
-                        : seen.progressing().isTrue()
-                                ? seen.progressing().reason()
-                                : healthy.reason(),
+                seen.backups().last(),
+                mostImportant(healthy).reason(),
                 conditions);
+    }
+
+    private Finding mostImportant(Finding healthy) {
+        if (!seen.accepted().isTrue()) {
+            return seen.accepted();
+        }
+        if (seen.configured().isFalse()) {
+            return seen.configured();
+        }
+        if (seen.progressing().isTrue()) {
+            return seen.progressing();
+        }
+        return healthy.isTrue() && !seen.configured().isTrue() ? seen.configured() : healthy;
     }
 
     private Finding ofCluster(Function<ClusterStatus, Finding> condition) {

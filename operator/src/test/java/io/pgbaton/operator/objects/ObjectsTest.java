@@ -21,7 +21,7 @@ class ObjectsTest {
         assertThat(new Names("shop", "orders").cluster()).isEqualTo("shop-orders-644f7b8c");
         assertThat(new Names("a-b", "c").cluster()).isNotEqualTo(new Names("a", "b-c").cluster());
         Names longest = new Names("n".repeat(63), "c".repeat(40));
-        assertThat(longest.nodeUser()).hasSizeLessThanOrEqualTo(64);
+        assertThat(longest.backupUser()).hasSizeLessThanOrEqualTo(64);
         assertThat(longest.cluster())
                 .isNotEqualTo(new Names("n".repeat(63), "d".repeat(40)).cluster());
     }
@@ -30,7 +30,7 @@ class ObjectsTest {
     void shouldWriteAValidClusterFileInWhichValuesStayText() {
         // Given
         String fields =
-                "nodes: 5, failover: { silence: 5s }, parameters: { max_connections: 200, jit: false, random_page_cost: 1.1, log_line_prefix: '%m }, restart: { command: [x] ' }";
+                "allowedDifferences: ['login:old'], nodes: 5, failover: { silence: 5s }, parameters: { max_connections: 200, jit: false, random_page_cost: 1.1, log_line_prefix: '%m }, restart: { command: [x] ' }";
 
         // When
         ClusterSpec spec = ClusterFile.read(ClusterFileText.of(blueprint(fields)), "test").spec();
@@ -47,6 +47,7 @@ class ObjectsTest {
                 .containsEntry("random_page_cost", "1.1")
                 .containsEntry("log_line_prefix", "%m }, restart: { command: [x] ")
                 .containsKey("jit");
+        assertThat(spec.allowedDifferences()).containsExactly("login:old");
         assertThat(spec.restart()).isNull();
     }
 
@@ -55,7 +56,7 @@ class ObjectsTest {
         List<ConfigMap> files = ConfigFiles.of(blueprint(""));
         assertThat(files.getFirst().getData().get("postgresql.conf"))
                 .contains("wal_log_hints = on")
-                .doesNotContain("archive_");
+                .doesNotContain("archive_mode", "archive_command");
         assertThat(files.getLast().getData().get("pgbouncer.ini"))
                 .contains(
                         "%include /run/pgbouncer/shop-orders-644f7b8c.ini\n",
@@ -70,6 +71,12 @@ class ObjectsTest {
             resources: { memory: 2Gi }        | true  | false
             resources: { cpu: 2 }             | true  | false
             imageTag: other                   | true  | false
+                    backup: { secret: s3 }            | true  | false
+                    parameters: { pgaudit.log: ddl }  | true  | false
+                    restore: { cluster: old }         | false | false
+                    roles: [{ name: reporting }]      | false | false
+                    databases: [{ name: stock }]      | false | false
+                    pgHba: [host all all all reject]  | false | false
             nodeSelector: { disk: ssd }       | true  | true
             resources: { memory: 1024Mi }     | false | false
             nodes: 4, pools: 3                | false | false
@@ -115,11 +122,7 @@ class ObjectsTest {
     void shouldGiveVolumesAndPasswordsNoOwner() {
         assertThat(NodeSet.of(blueprint("")).getSpec().getPersistentVolumeClaimRetentionPolicy())
                 .isNull();
-        assertThat(
-                        Secrets.application(blueprint(""), "secret", "ca")
-                                .getMetadata()
-                                .getOwnerReferences())
-                .isEmpty();
+        assertThat(Secrets.ofRole(blueprint(""), "app").getOwnerReferences()).isEmpty();
     }
 
     private static String hash(StatefulSet set) {

@@ -57,6 +57,12 @@ public final class Resources {
             }
             if (value.get(field.getKey()) instanceof ObjectNode object) {
                 applyDefaults(object, field.getValue());
+            } else {
+                for (JsonNode item : value.path(field.getKey())) {
+                    if (item instanceof ObjectNode object) {
+                        applyDefaults(object, field.getValue().path("items"));
+                    }
+                }
             }
         }
     }

@@ -23,10 +23,23 @@ class SchemaTest {
                                         components(BatonClusterSpec.class).stream(),
                                         Stream.of("postgres"))
                                 .toList());
-        assertThat(fields("/properties/spec/properties/storage"))
-                .containsExactlyInAnyOrderElementsOf(components(BatonClusterSpec.Storage.class));
-        assertThat(fields("/properties/spec/properties/resources"))
-                .containsExactlyInAnyOrderElementsOf(components(BatonClusterSpec.Resources.class));
+        Map.of(
+                        "storage",
+                        BatonClusterSpec.Storage.class,
+                        "resources",
+                        BatonClusterSpec.Resources.class,
+                        "databases/items",
+                        BatonClusterSpec.Database.class,
+                        "roles/items",
+                        BatonClusterSpec.Role.class,
+                        "backup",
+                        BackupSpec.class,
+                        "restore",
+                        RestoreSpec.class)
+                .forEach(
+                        (field, type) ->
+                                assertThat(fields("/properties/spec/properties/" + field))
+                                        .containsExactlyInAnyOrderElementsOf(components(type)));
         assertThat(fields("/properties/status"))
                 .containsExactlyInAnyOrderElementsOf(components(BatonClusterStatus.class));
         assertThat(fields("/properties/status/properties/conditions/items"))

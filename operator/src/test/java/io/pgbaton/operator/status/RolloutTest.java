@@ -2,9 +2,11 @@ package io.pgbaton.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.operator.status.PodGroup.Member;
 import io.pgbaton.operator.status.Rollout.Step;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RolloutTest {
@@ -106,6 +108,23 @@ class RolloutTest {
                                         KEPT)
                                 .next())
                 .isInstanceOf(Step.Wait.class);
+    }
+
+    @Test
+    void shouldNotRestartANodeBeforeItsParametersAreSet() {
+        // Given
+        ParameterReport report =
+                new ParameterReport(
+                        new TreeMap<>(),
+                        List.of(
+                                new ParameterReport.Node(
+                                        "n1", List.of(), new TreeMap<>(), "timeout")));
+
+        // Then
+        assertThat(Rollout.reachedAllToRestart(report, group(changed("n0"), changed("n1"))))
+                .isFalse();
+        assertThat(Rollout.reachedAllToRestart(report, group(changed("n0"), current("n1"))))
+                .isTrue();
     }
 
     private static Step next(PodGroup nodes, String primary) {

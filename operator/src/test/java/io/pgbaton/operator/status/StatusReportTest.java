@@ -56,8 +56,7 @@ class StatusReportTest {
 
     private BatonClusterStatus status(Finding accepted, Instant now) {
         return new StatusReport(
-                        new Observation(
-                                accepted, PodGroup.NONE, PodGroup.NONE, null, NO_ETCD, NO_ETCD))
+                        Observation.unknown(accepted, PodGroup.NONE, PodGroup.NONE, NO_ETCD))
                 .forResource(resource, now);
     }
 }

@@ -1,0 +1,139 @@
+package io.pgbaton.operator.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operator.objects.Blueprint;
+import io.pgbaton.operator.objects.Bucket;
+import io.pgbaton.operator.objects.ConfigFiles;
+import io.pgbaton.operator.objects.Digest;
+import io.pgbaton.operator.objects.Names;
+import io.pgbaton.operator.objects.RepositoryFiles;
+import io.pgbaton.operator.objects.Secrets;
+import io.pgbaton.operator.postgres.DatabaseScript;
+import io.pgbaton.operator.postgres.Roles;
+import io.pgbaton.operator.resource.BackupSpec;
+import io.pgbaton.operator.resource.RestoreSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files that a cluster's pods read again while they run. They are computed before any is
+ * stored, so an invalid resource changes none.
+ */
+final class MountedFiles {
+
+    /**
+     * Identifies the stored files.
+     *
+     * @param version a hash of all files, which the primary reports once it has run the SQL script
+     * @param location the URL of the backup repository; null without backups
+     * @param restoreIgnored whether the resource has a section {@code restore} although the cluster
+     *     has data
+     */
+    record Stored(String version, @Nullable String location, boolean restoreIgnored) {}
+
+    private final ControlPlane plane;
+    private final Blueprint blueprint;
+    private final List<ConfigMap> configuration;
+    private final Map<String, String> logins;
+    private final Map<String, String> poolUsers;
+    private final Map<String, String> repository;
+    private final Map<String, String> source;
+    private final String script;
+
+    /**
+     * Reads the Secrets that the resource names, and computes the files.
+     *
+     * @param passwords the passwords of pgbaton's own roles
+     * @param hasData whether the database has been created, so that nothing is restored
+     * @throws NotAccepted if the resource or one of its Secrets is invalid
+     */
+    MountedFiles(
+            ControlPlane plane,
+            Blueprint blueprint,
+            Map<String, String> passwords,
+            boolean hasData) {
+        this.plane = plane;
+        this.blueprint = blueprint;
+        BackupSpec backup = blueprint.spec().backup();
+        RestoreSpec restore = blueprint.spec().restore();
+        configuration = ConfigFiles.of(blueprint);
+        logins =
+                new RolePasswords(plane.objects(), blueprint)
+                        .read(Objects.requireNonNull(passwords.get(Roles.APPLICATION)));
+        script =
+                DatabaseScript.of(
+                        blueprint.spec(), logins, blueprint.resource().getMetadata().getUid());
+        poolUsers = new TreeMap<>(passwords);
+        poolUsers.keySet().retainAll(List.of(Roles.MONITOR, Roles.POOL_ADMIN));
+        poolUsers.putAll(logins);
+        repository =
+                backup == null
+                        ? Map.of()
+                        : RepositoryFiles.own(blueprint.names(), bucket(backup.secret()));
+        source =
+                restore == null || hasData
+                        ? Map.of()
+                        : RepositoryFiles.source(
+                                blueprint,
+                                restore,
+                                bucket(
+                                        Objects.requireNonNullElseGet(
+                                                restore.secret(),
+                                                () -> Objects.requireNonNull(backup).secret())));
+    }
+
+    private Bucket bucket(String secret) {
+        return new Bucket(
+                secret, plane.objects().userSecret(blueprint.names().namespace(), secret));
+    }
+
+    /** Stores the files. The cluster file must be in etcd. */
+    Stored store() {
+        Names names = blueprint.names();
+        String authority = plane.authority().get().certificatePem();
+        logins.forEach(
+                (role, password) ->
+                        put(
+                                Secrets.ofRole(blueprint, role),
+                                Secrets.connection(blueprint, role, password, authority)));
+        configuration.forEach(plane.objects()::apply);
+        put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));
+        if (!repository.isEmpty()) {
+            // This Secret outlives spec.backup and the resource: nodes archive until they restart,
+            // and a new cluster of this name must find the backups.
+            put(blueprint.kept(names.object(Secrets.REPOSITORY)), repository);
+        }
+        // If etcd loses the primary's report, these revisions change, so it reports again.
+        List<Long> declared =
+                Stream.of(Key.spec(names.cluster()), Key.file(names.cluster()))
+                        .flatMap(key -> plane.store().get(key).stream())
+                        .map(Versioned::createRevision)
+                        .toList();
+        String version =
+                Digest.ofJson(
+                        List.of(
+                                script,
+                                configuration.stream().map(ConfigMap::getData).toList(),
+                                repository,
+                                source,
+                                declared));
+        Map<String, String> setup = new TreeMap<>(source);
+        setup.put("databases.sql", "-- " + version + "\n" + script);
+        put(blueprint.owned(names.object(Secrets.SETUP)), setup);
+        return new Stored(
+                version,
+                repository.get(RepositoryFiles.LOCATION),
+                blueprint.spec().restore() != null && source.isEmpty());
+    }
+
+    private void put(ObjectMeta secret, Map<String, String> values) {
+        plane.objects().updateSecret(secret, _ -> values);
+    }
+}

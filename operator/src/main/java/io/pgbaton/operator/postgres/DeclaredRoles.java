@@ -1,0 +1,88 @@
+package io.pgbaton.operator.postgres;
+
+import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.resource.BatonClusterSpec.Role;
+import io.pgbaton.operator.resource.NotAccepted;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The roles of a resource, including the role app, which every cluster has. */
+public record DeclaredRoles(List<Role> all) {
+
+    /** The predefined roles that give no access to the server's files, programs or network. */
+    private static final List<String> PREDEFINED =
+            List.of(
+                    "pg_maintain",
+                    "pg_monitor",
+                    "pg_read_all_data",
+                    "pg_read_all_settings",
+                    "pg_read_all_stats",
+                    "pg_write_all_data");
+
+    private static final Pattern RESERVED =
+            Pattern.compile("pg_.*|pgbaton.*|pgbouncer|postgres|public|none");
+
+    /**
+     * Validates the roles, and the references to them.
+     *
+     * @throws NotAccepted if a name is reserved or not declared
+     */
+    public static DeclaredRoles of(BatonClusterSpec spec) {
+        Map<String, Role> roles = new LinkedHashMap<>();
+        roles.put(Roles.APPLICATION, new Role(Roles.APPLICATION, true, -1, List.of(), null));
+        spec.roles().forEach(role -> roles.put(role.name(), role));
+        for (Role role : roles.values()) {
+            if (RESERVED.matcher(role.name()).matches()) {
+                throw NotAccepted.invalid(
+                        "spec.roles",
+                        "the name " + role.name() + " is reserved; choose another one");
+            }
+            if (groupsOf(role, roles).contains(role.name())) {
+                throw NotAccepted.invalid(
+                        "spec.roles",
+                        role.name() + " would be a member of itself; correct memberOf");
+            }
+            for (String group : role.memberOf()) {
+                if (!roles.containsKey(group) && !PREDEFINED.contains(group)) {
+                    throw NotAccepted.invalid(
+                            "spec.roles",
+                            "%s cannot be a member of %s; name a declared role, or one of %s"
+                                    .formatted(role.name(), group, String.join(", ", PREDEFINED)));
+                }
+            }
+        }
+        for (BatonClusterSpec.Database database : spec.databases()) {
+            if (!roles.containsKey(database.owner())) {
+                throw NotAccepted.invalid(
+                        "spec.databases",
+                        "the owner %s of %s is not declared; add it to spec.roles"
+                                .formatted(database.owner(), database.name()));
+            }
+        }
+        return new DeclaredRoles(List.copyOf(roles.values()));
+    }
+
+    /** Returns the roles of which a role is a direct or indirect member. */
+    private static Set<String> groupsOf(Role role, Map<String, Role> roles) {
+        Set<String> groups = new HashSet<>();
+        Deque<String> pending = new ArrayDeque<>(role.memberOf());
+        while (!pending.isEmpty()) {
+            Role group = roles.get(pending.pop());
+            if (group != null && groups.add(group.name())) {
+                pending.addAll(group.memberOf());
+            }
+        }
+        return groups;
+    }
+
+    /** Returns the roles that can log in. */
+    public List<Role> logins() {
+        return all.stream().filter(Role::login).toList();
+    }
+}

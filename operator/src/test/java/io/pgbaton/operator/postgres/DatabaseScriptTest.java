@@ -1,0 +1,58 @@
+package io.pgbaton.operator.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pgbaton.operator.resource.NotAccepted;
+import io.pgbaton.operator.resource.Resources;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DatabaseScriptTest {
+
+    @Test
+    void shouldChangeWithThePasswordButNotContainIt() {
+        assertThat(script("", "first-password"))
+                .isEqualTo(script("", "first-password"))
+                .isNotEqualTo(script("", "other"))
+                .contains("SCRAM-SHA-256$")
+                .doesNotContain("first-password");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+"""
+roles: [{ name: postgres }]                                 | is reserved
+roles: [{ name: pgbaton_repl }]                             | is reserved
+roles: [{ name: a, memberOf: [postgres] }]                  | cannot be a member
+roles: [{ name: a, memberOf: [pgbaton] }]                   | cannot be a member
+roles: [{ name: a, memberOf: [pg_execute_server_program] }] | cannot be a member
+roles: [{ name: a" superuser }]                             | not a valid name
+databases: [{ name: a, owner: missing }]                    | is not declared
+databases: [{ name: a, extensions: [b"; drop] }]            | not a valid name
+""")
+    void shouldRefuseReservedUndeclaredAndUnsafeNames(String fields, String problem) {
+        assertThatThrownBy(() -> script(fields, "secret"))
+                .isInstanceOf(NotAccepted.class)
+                .hasMessageContaining(problem);
+    }
+
+    @Test
+    void shouldRefuseACycleOfMemberships() {
+        assertThatThrownBy(
+                        () ->
+                                script(
+                                        "roles: [{ name: a, memberOf: [b] }, { name: b, memberOf: [a] }]",
+                                        "secret"))
+                .hasMessageContaining("a would be a member of itself");
+    }
+
+    private static String script(String fields, String password) {
+        return DatabaseScript.of(
+                Resources.orders(fields).getSpec(), Map.of("app", password), "salt");
+    }
+}
