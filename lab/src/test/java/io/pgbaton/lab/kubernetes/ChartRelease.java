@@ -8,6 +8,10 @@ final class ChartRelease {
 
     static final Kubectl SYSTEM = new Kubectl("pgbaton-system");
 
+    /** The beginning of an etcdctl command in an etcd pod. */
+    static final String ETCDCTL =
+            "etcdctl --endpoints=https://localhost:2379 --cacert=/run/secrets/tls/ca.crt ";
+
     private ChartRelease() {}
 
     /**

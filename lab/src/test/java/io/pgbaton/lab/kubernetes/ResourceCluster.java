@@ -15,8 +15,27 @@ import java.util.stream.Collectors;
 /** A cluster that a BatonCluster resource declares, as its user sees it. */
 record ResourceCluster(Kubectl kubectl, String name) {
 
+    static final String RESTRICTED = "pod-security.kubernetes.io/enforce=restricted";
+
     static ResourceCluster of(String namespace, String name) {
         return new ResourceCluster(new Kubectl(namespace), name);
+    }
+
+    static void createNamespaces(String... names) {
+        for (String name : names) {
+            Kubectl kubectl = new Kubectl(name);
+            kubectl.run("create", "namespace", name);
+            kubectl.run("label", "namespace", name, RESTRICTED);
+        }
+    }
+
+    /** Deletes the resources first, so that no primary tries to switch over when its pod stops. */
+    static void deleteNamespaces(String... names) {
+        for (String name : names) {
+            Kubectl kubectl = new Kubectl(name);
+            kubectl.run("delete", "batonclusters", "--all", Kubectl.TIMEOUT);
+            kubectl.run("delete", "namespace", name, Kubectl.TIMEOUT);
+        }
     }
 
     /** Applies a manifest in the cluster's namespace. */
@@ -31,16 +50,16 @@ record ResourceCluster(Kubectl kubectl, String name) {
         }
     }
 
-    /** Creates a small cluster with one pool. */
-    void create() {
+    /** Creates a small cluster with one pool, and with these further fields of the spec. */
+    void create(String... fields) {
         apply(
                 """
                 apiVersion: pgbaton.io/v1alpha1
                 kind: BatonCluster
                 metadata: { name: %s }
-                spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 20m } }
+                spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 20m }, %s }
                 """
-                        .formatted(name));
+                        .formatted(name, String.join(", ", fields)));
     }
 
     /** Changes fields of the spec, given as YAML. */
@@ -158,6 +177,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
         return kubectl.run(
                         "exec",
                         node,
+                        "--container=postgres",
                         "--",
                         "psql",
                         "--no-align",
@@ -197,5 +217,14 @@ record ResourceCluster(Kubectl kubectl, String name) {
             Kubectl.await(node + " to be reported as the primary", () -> primary().equals(node));
             awaitSettled();
         }
+    }
+
+    int timeline() {
+        return Integer.parseInt(
+                psql(
+                                primary(),
+                                "postgres",
+                                "select timeline_id from pg_split_walfile_name(pg_walfile_name(pg_current_wal_lsn()))")
+                        .getFirst());
     }
 }

@@ -1,0 +1,223 @@
+package io.pgbaton.lab.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/** Follows docs/kubernetes-backups.md. {@link OperatorTest} runs this class. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class OperatorBackupTest {
+
+    private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
+    private static final Kubectl SHOP = ORDERS.kubectl();
+    private static final ResourceCluster COPY = ResourceCluster.of("staging", "copy");
+    private static final ResourceClients CLIENTS = new ResourceClients(ORDERS);
+
+    @BeforeAll
+    static void create() throws IOException {
+        ResourceCluster.createNamespaces("shop", "staging");
+        ORDERS.create("database: orders");
+        TestBucket.start();
+        TestBucket.describeTo(ORDERS, TestBucket.KEY);
+        TestBucket.describeTo(COPY, TestBucket.KEY);
+        ORDERS.awaitSettled();
+    }
+
+    @AfterAll
+    static void delete() {
+        ResourceCluster.deleteNamespaces("shop", "staging", "storage");
+    }
+
+    @Test
+    @Order(1)
+    void shouldEnableBackupsWithOneSwitchoverAndFollowTheSchedule() throws IOException {
+        // Given
+        CLIENTS.start();
+        Instant began = Instant.now();
+        int timeline = ORDERS.timeline();
+
+        // When
+        ORDERS.edit("backup: { secret: s3 }");
+        ORDERS.awaitCondition("BackedUp", "True");
+        ORDERS.awaitSettled();
+
+        // Then
+        assertThat(ORDERS.timeline()).isEqualTo(timeline + 1);
+        assertThat(SHOP.run("get", "batonclusters")).containsPattern("possible +20\\S+Z +Healthy");
+        CLIENTS.assertUnharmedSince(began);
+        CLIENTS.stop();
+        ORDERS.edit("backup: { incremental: '* * * * *' }");
+        Kubectl.await(
+                "a scheduled backup",
+                () ->
+                        !SHOP.run(
+                                        "get",
+                                        "events",
+                                        "--field-selector=reason=BackupCompleted",
+                                        "--output=name")
+                                .isBlank());
+        ORDERS.edit("backup: { incremental: null }");
+        ORDERS.awaitSettled();
+        assertThat(
+                        SHOP.run(
+                                "exec",
+                                "deploy/orders-backup-scheduler",
+                                "--",
+                                "pgbaton",
+                                "--cluster",
+                                ORDERS.id(),
+                                "backup",
+                                "list"))
+                .containsPattern("F_[0-9-]+I");
+        assertThat(ChartRelease.pgbaton("--cluster", ORDERS.id(), "--json", "drill", "now"))
+                .containsIgnoringCase("\"done\"");
+    }
+
+    @Test
+    @Order(2)
+    void shouldCreateAClusterInAnotherNamespaceAtAPointInTime() {
+        // Given
+        String time = writeAroundARecoveryTarget();
+        COPY.create(
+                "database: orders",
+                "backup: { secret: s3 }",
+                "restore: { namespace: shop, cluster: orders, time: '2020-01-01T00:00:00Z' }");
+        COPY.awaitCondition("Configured", "False NotInitialized: The restore from");
+
+        // When
+        COPY.edit("restore: { time: '" + time + "' }");
+        COPY.awaitRecovered();
+
+        // Then
+        assertThat(COPY.sql("table steps")).containsExactly("before");
+        COPY.awaitCondition("BackedUp", "True");
+        COPY.switchOverTo("copy-1");
+        COPY.sql("insert into steps values ('copy')");
+        assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
+        lose(COPY);
+    }
+
+    @Test
+    @Order(3)
+    void shouldNeverInitializeAClusterThatHasBackups() {
+        // Given
+        lose(ORDERS);
+        TestBucket.describeTo(ORDERS, "revoked");
+
+        // When
+        ORDERS.create("database: orders", "imageTag: extended", "backup: { secret: s3 }");
+
+        // Then
+        ORDERS.awaitCondition(
+                "Configured", "False NotInitialized: The database is not created until");
+        TestBucket.describeTo(ORDERS, TestBucket.KEY);
+        ORDERS.awaitCondition("Configured", "False NotInitialized: The cluster has no data, but");
+        assertThat(ORDERS.condition("Ready")).doesNotStartWith("True");
+    }
+
+    @Test
+    @Order(4)
+    void shouldRecoverALostClusterFromItsOwnBackups() {
+        // When
+        ORDERS.edit("restore: { cluster: orders }");
+        ORDERS.awaitSettled();
+
+        // Then
+        assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
+        ORDERS.awaitCondition("BackedUp", "True");
+    }
+
+    @Test
+    @Order(5)
+    @Timeout(value = 20, unit = TimeUnit.MINUTES) // A rolling restart and a second cluster.
+    void shouldBackUpAndRestoreWithWalG() {
+        // Given
+        assumeTrue(
+                SHOP.run("exec", "orders-0", "--", "ls", "/usr/local/bin").contains("wal-g"),
+                "no wal-g is on the PATH");
+        Instant began = Instant.now();
+        ORDERS.edit("restore: null, backup: { engine: wal-g }");
+        ORDERS.awaitSettled();
+        Kubectl.await(
+                "a backup with WAL-G",
+                () ->
+                        ORDERS.condition("BackedUp").startsWith("True")
+                                && Instant.parse(ORDERS.status().path("lastBackup").asText())
+                                        .isAfter(began));
+        ORDERS.sql("drop table steps");
+        String time = writeAroundARecoveryTarget();
+
+        // When
+        COPY.create(
+                "database: orders",
+                "imageTag: extended",
+                "restore: { namespace: shop, cluster: orders, secret: s3, engine: wal-g, time: '"
+                        + time
+                        + "' }");
+        COPY.awaitRecovered();
+
+        // Then
+        assertThat(COPY.sql("table steps")).containsExactly("before");
+        lose(COPY);
+    }
+
+    @Test
+    @Order(6)
+    void shouldStopArchivingWhenTheSectionIsRemoved() {
+        // When
+        ORDERS.edit("restore: null, backup: null");
+        ORDERS.awaitRecovered();
+
+        // Then
+        assertThat(ORDERS.sql("show archive_mode")).containsExactly("off");
+        assertThat(SHOP.list("deployments", "")).isEmpty();
+        assertThat(ORDERS.condition("BackedUp")).startsWith("False NotConfigured");
+    }
+
+    /**
+     * Commits one row before and one after the returned time, and waits until both are archived.
+     */
+    private static String writeAroundARecoveryTarget() {
+        ORDERS.sql("create table steps as select 'before' as step");
+        String time =
+                ORDERS.sql(
+                                "set local timezone = 'Asia/Kolkata'; select to_json(clock_timestamp()) #>> '{}'")
+                        .getFirst();
+        ORDERS.sql("insert into steps values ('after')");
+        String primary = ORDERS.primary();
+        String segment =
+                ORDERS.psql(primary, "postgres", "select pg_walfile_name(pg_switch_wal() - 1)")
+                        .getFirst();
+        Kubectl.await(
+                segment + " to be archived",
+                () ->
+                        ORDERS.psql(
+                                        primary,
+                                        "postgres",
+                                        "select last_archived_wal >= '"
+                                                + segment
+                                                + "' from pg_stat_archiver")
+                                .contains("t"));
+        return time;
+    }
+
+    /** Deletes everything of a cluster except its backups. */
+    private static void lose(ResourceCluster cluster) {
+        cluster.delete();
+        cluster.kubectl()
+                .run(
+                        "delete",
+                        "persistentvolumeclaims,secrets",
+                        "--selector=" + cluster.selector());
+    }
+}

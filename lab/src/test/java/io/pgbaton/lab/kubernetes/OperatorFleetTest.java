@@ -1,0 +1,212 @@
+package io.pgbaton.lab.kubernetes;
+
+import static io.pgbaton.lab.kubernetes.ChartRelease.ETCDCTL;
+import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
+import static io.pgbaton.lab.kubernetes.Hosts.kube;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cluster.store.Json;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Runs four clusters in two namespaces on one control plane. {@link OperatorTest} runs this class.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class OperatorFleetTest {
+
+    private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
+    private static final Kubectl SHOP = ORDERS.kubectl();
+    private static final ResourceCluster CARTS = ResourceCluster.of("shop", "carts");
+    private static final ResourceCluster PEOPLE = ResourceCluster.of("crm", "people");
+
+    /** Has the same name, and so the same pod names, as a cluster in the other namespace. */
+    private static final ResourceCluster CRM_ORDERS = ResourceCluster.of("crm", "orders");
+
+    private static final List<ResourceCluster> ALL = List.of(ORDERS, CARTS, PEOPLE, CRM_ORDERS);
+
+    @BeforeAll
+    static void createNamespaces() {
+        ResourceCluster.createNamespaces("shop", "crm");
+    }
+
+    @AfterAll
+    static void deleteNamespaces() {
+        ResourceCluster.deleteNamespaces("shop", "crm");
+    }
+
+    @Test
+    @Order(1)
+    void shouldRunFourClustersWithoutAddingAPodToTheControlPlane() {
+        // Given
+        List<Kubectl.Pod> before = SYSTEM.pods("");
+
+        // When
+        for (ResourceCluster cluster : ALL) {
+            cluster.create();
+            cluster.awaitSettled();
+        }
+
+        // Then
+        assertThat(SYSTEM.pods(""))
+                .extracting(Kubectl.Pod::name)
+                .isEqualTo(before.stream().map(Kubectl.Pod::name).toList());
+        ORDERS.sql("create table only_in_shop ()");
+        assertThat(CRM_ORDERS.sql("select to_regclass('only_in_shop') is null"))
+                .containsExactly("t");
+    }
+
+    @Test
+    @Order(2)
+    void shouldDenyAClustersPodsTheKeysOfOthersAndTheirOwnClusterFile() {
+        String own = "/pgbaton/v1/clusters/" + ORDERS.id() + "/";
+        String other = "/pgbaton/v1/clusters/" + CRM_ORDERS.id() + "/";
+        for (String secret : List.of("postgres-tls", "pgbouncer-tls")) {
+            assertThat(etcdctl(secret, "get " + own + "topology")).contains("primary");
+            for (String request :
+                    List.of(
+                            "get " + other + "topology",
+                            "get --prefix /pgbaton/v1/clusters/",
+                            "put " + other + "switchover {}",
+                            "put /pgbaton/v1/pools/" + CRM_ORDERS.id() + "/orders-pool-0 {}",
+                            "put " + own + "spec {}",
+                            "del " + own + "topology",
+                            "user list")) {
+                assertThatThrownBy(() -> etcdctl(secret, request))
+                        .as(request)
+                        .hasMessageContaining("permission denied");
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    @Timeout(value = 25, unit = TimeUnit.MINUTES) // Four switchovers and recoveries on two cores.
+    void shouldFailOverFourPrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
+        // Given
+        Kubectl.Pod gateway = SYSTEM.pods("app.kubernetes.io/name=gateway").getFirst();
+        String host = gateway.node().equals("node-2") ? "node-1" : "node-2";
+        Map<String, String> oldPrimaries = new HashMap<>();
+        for (ResourceCluster cluster : ALL) {
+            cluster.awaitRecovered();
+            cluster.switchOverTo(cluster.nodeOn(host));
+            cluster.sql("create table before_power_loss as select 1 as n");
+            oldPrimaries.put(cluster.id(), cluster.primary());
+        }
+        ALL.forEach(ResourceCluster::awaitSettled);
+        String token = SYSTEM.run("exec", gateway.name(), "--", "cat", "/run/secrets/tls/token");
+        SYSTEM.run("scale", "deploy/operator", "--replicas=0");
+        Kubectl.await(
+                "the operator to stop",
+                () -> SYSTEM.list("pods", "app.kubernetes.io/name=operator").isEmpty());
+        kube("kill", "control");
+
+        try {
+            // When
+            kube("kill", host);
+
+            // Then
+            oldPrimaries.forEach(
+                    (id, old) ->
+                            Kubectl.await(
+                                    id + " to fail over",
+                                    () ->
+                                            !Set.of(old, "")
+                                                    .contains(primaryAt(gateway, token, id))));
+        } finally {
+            kube("start", "control");
+            kube("start", host);
+            Kubectl.await(
+                    "the API server",
+                    () -> !SYSTEM.run("scale", "deploy/operator", "--replicas=1").isEmpty());
+        }
+        for (ResourceCluster cluster : ALL) {
+            Kubectl.await(
+                    "the new primary to be reported",
+                    () -> !cluster.primary().equals(oldPrimaries.get(cluster.id())));
+            cluster.awaitRecovered();
+            assertThat(cluster.sql("update before_power_loss set n = 2 returning *"))
+                    .containsExactly("2");
+        }
+        assertThat(SHOP.run("get", "events", "--field-selector=reason=PrimaryChanged"))
+                .contains("batoncluster/carts");
+    }
+
+    @Test
+    @Order(4)
+    void shouldStartEmptyOnlyAfterTheVolumesAreDeletedToo() {
+        // Given
+        CARTS.delete();
+        SHOP.run("delete", "persistentvolumeclaims", "--selector=" + CARTS.selector());
+
+        // When
+        CARTS.create();
+        CARTS.awaitSettled();
+
+        // Then
+        assertThat(CARTS.sql("select to_regclass('before_power_loss') is null"))
+                .containsExactly("t");
+    }
+
+    @Test
+    @Order(5)
+    void shouldLeaveObjectsOfOthersAlone() {
+        // Given: the pools of carts have a StatefulSet of this name
+        ResourceCluster clashing = ResourceCluster.of("shop", "carts-pool");
+        Map<String, String> pods = CARTS.podUids();
+
+        // When
+        clashing.create();
+
+        // Then
+        clashing.awaitCondition("Accepted", "False NameConflict: StatefulSet shop/carts-pool");
+        clashing.delete();
+        assertThat(CARTS.podUids()).isEqualTo(pods);
+    }
+
+    /** Runs etcdctl with the certificate in one of the Secrets of orders. */
+    private static String etcdctl(String secret, String request) {
+        String script = ETCDCTL + "--cert=/dev/shm/client --key=/dev/shm/client ";
+        return SYSTEM.run(
+                "exec",
+                "etcd-0",
+                "--",
+                "bash",
+                "-c",
+                "printf %s \"$1\" >/dev/shm/client; " + script + request,
+                "-",
+                ORDERS.secret(secret, "tls-combined.pem"));
+    }
+
+    /** Asks a gateway for a cluster's primary, without the API server. */
+    private static String primaryAt(Kubectl.Pod gateway, String token, String cluster) {
+        String status =
+                kube(
+                        "on",
+                        gateway.node(),
+                        "curl",
+                        "--silent",
+                        "--fail",
+                        "--noproxy",
+                        "*",
+                        "--max-time",
+                        "20",
+                        "--insecure",
+                        "--oauth2-bearer",
+                        token,
+                        "https://" + gateway.address() + ":8080/api/v1/clusters/" + cluster);
+        return Json.read(status, JsonNode.class).at("/topology/primary").asText();
+    }
+}
