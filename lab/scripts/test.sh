@@ -68,16 +68,16 @@ in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -
 status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi
 
-# Test the entry script's error messages.
-say "testing the error messages of ./pgbaton (no root, no network, no disk space)"
-trouble=$(in_time "the tests of ./pgbaton's error messages" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
-read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
-
 say "waiting for the checks and unit tests"
 wait $checks || {
     (($? != 124)) || say "stopped at the time limit of $minutes minutes: checks and unit tests"
     status=1
 }
+
+# Test the entry script's error messages. One test counts the toolbox's processes, so the checks must have finished.
+say "testing the error messages of ./pgbaton (no root, no network, no disk space)"
+trouble=$(in_time "the tests of ./pgbaton's error messages" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
+read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
 
 # Test the packages and the playbook on three booted hosts, using the packages that checks.sh built.
 hosts_passed=0 hosts_failed=0
