@@ -18,18 +18,35 @@ etcd:
   size: 2Gi
   # Default: the default storage class.
   storageClassName: ""
+  resources:
+    requests: { cpu: 50m, memory: 128Mi }
+    limits: { memory: 1Gi }
 
 coordinator:
   replicas: 2
   # Settings as environment variables, such as PGBATON_FLEET_MOST.
   env: {}
+  resources:
+    requests: { cpu: 100m, memory: 192Mi }
+    limits: { memory: 384Mi }
 
 monitor:
   env: {}
+  resources:
+    requests: { cpu: 100m, memory: 192Mi }
+    limits: { memory: 384Mi }
 
 gateway:
   replicas: 2
   env: {}
+  resources:
+    requests: { cpu: 100m, memory: 192Mi }
+    limits: { memory: 768Mi }
+
+operator:
+  resources:
+    requests: { cpu: 50m, memory: 192Mi }
+    limits: { memory: 512Mi }
 
 kafka:
   # Your own brokers. If this is empty, the chart runs one broker, whose events are lost with its pod. Failover does not need Kafka.
@@ -38,6 +55,9 @@ kafka:
   settingsSecret: ""
   # A Secret with the files that those settings name. It is mounted at /run/secrets/kafka.
   filesSecret: ""
+  resources:
+    requests: { cpu: 50m, memory: 384Mi }
+    limits: { memory: 768Mi }
 
 # These need the Prometheus Operator.
 monitoring:

@@ -76,7 +76,7 @@ readinessProbe:
   timeoutSeconds: 10
 {{- end }}
 
-{{/* The container of a shared service. Takes a dictionary: root, name, port, memory, and the variables of the chart (own) and of the user (env). */}}
+{{/* The container of a shared service. Takes a dictionary: root, name, port, the chart's variables (own) and the service's section of the values (values). */}}
 {{- define "pgbaton.service" -}}
 name: {{ .name }}
 {{ include "pgbaton.container" (list .root "pgbaton") }}
@@ -88,15 +88,13 @@ envFrom:
 env:
   - { name: PGBATON_INSTANCE, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
   - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
-{{- range $name, $value := mergeOverwrite (include "pgbaton.settings" .root | fromYaml) .own .env }}
+{{- range $name, $value := mergeOverwrite (include "pgbaton.settings" .root | fromYaml) .own .values.env }}
   - { name: {{ $name }}, value: {{ quote $value }} }
 {{- end }}
 ports:
   - { name: http, containerPort: {{ .port }} }
 {{ include "pgbaton.probes" "HTTPS" }}
-resources:
-  requests: { cpu: 100m, memory: 192Mi }
-  limits: { memory: {{ .memory }} }
+resources: {{ toJson .values.resources }}
 volumeMounts:
   - { name: secrets, mountPath: /run/secrets/pgbaton, readOnly: true }
   - { name: tls, mountPath: /run/secrets/tls, readOnly: true }

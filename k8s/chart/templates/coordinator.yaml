@@ -34,6 +34,6 @@ spec:
       serviceAccountName: failover-coordinator
       containers:
         {{- $own := dict "PGBATON_OPERATOR_PODS" "true" "PGBATON_ADVERTISED_ADDRESS" "$(POD_IP):8082" }}
-        - {{ include "pgbaton.service" (dict "root" . "name" "failover-coordinator" "port" 8082 "memory" "384Mi" "own" $own "env" .Values.coordinator.env) | indent 10 | trim }}
+        - {{ include "pgbaton.service" (dict "root" . "name" "failover-coordinator" "port" 8082 "own" $own "values" .Values.coordinator) | indent 10 | trim }}
       volumes:
         {{- include "pgbaton.serviceVolumes" (list . "pgbaton-control-passwords") | nindent 8 }}

@@ -35,6 +35,8 @@ spec:
           {{- include "pgbaton.container" (list . "etcd") | nindent 10 }}
           env:
             - { name: ETCD_MEMBERS, value: {{ quote .Values.etcd.members }} }
+            # Users log in with certificates, and their random passwords are discarded. At the default cost, adding one stalls a busy member.
+            - { name: ETCD_BCRYPT_COST, value: "4" }
           ports:
             - { name: client, containerPort: 2379 }
             - { name: peer, containerPort: 2380 }
@@ -43,9 +45,7 @@ spec:
             httpGet: { path: /health, port: metrics }
             periodSeconds: 2
             timeoutSeconds: 10
-          resources:
-            requests: { cpu: 50m, memory: 128Mi }
-            limits: { memory: 1Gi }
+          resources: {{ toJson .Values.etcd.resources }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/etcd }
             - { name: tls, mountPath: /run/secrets/tls, readOnly: true }

@@ -27,6 +27,6 @@ spec:
       automountServiceAccountToken: false
       containers:
         # The memory limit also covers the pgbaton commands that administrators run in this pod.
-        - {{ include "pgbaton.service" (dict "root" . "name" "gateway" "port" 8080 "memory" "768Mi" "own" dict "env" .Values.gateway.env) | indent 10 | trim }}
+        - {{ include "pgbaton.service" (dict "root" . "name" "gateway" "port" 8080 "own" dict "values" .Values.gateway) | indent 10 | trim }}
       volumes:
         {{- include "pgbaton.serviceVolumes" (list . "pgbaton-receivers") | nindent 8 }}

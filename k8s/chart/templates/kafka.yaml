@@ -40,9 +40,7 @@ spec:
           readinessProbe:
             tcpSocket: { port: kafka }
             periodSeconds: 5
-          resources:
-            requests: { cpu: 50m, memory: 384Mi }
-            limits: { memory: 768Mi }
+          resources: {{ toJson .Values.kafka.resources }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/kafka }
             - { name: tls, mountPath: /run/secrets/tls, readOnly: true }

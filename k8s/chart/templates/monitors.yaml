@@ -42,7 +42,7 @@ spec:
             {{- end }}
       containers:
         {{- $own := dict "PGBATON_VANTAGE" $vantage "PGBATON_ADVERTISED_ADDRESS" (printf "health-monitor-%s:8081" $vantage) }}
-        - {{ include "pgbaton.service" (dict "root" $ "name" "health-monitor" "port" 8081 "memory" "384Mi" "own" $own "env" $.Values.monitor.env) | indent 10 | trim }}
+        - {{ include "pgbaton.service" (dict "root" $ "name" "health-monitor" "port" 8081 "own" $own "values" $.Values.monitor) | indent 10 | trim }}
       volumes:
         {{- include "pgbaton.serviceVolumes" (list $ "pgbaton-monitor-passwords") | nindent 8 }}
 {{- end }}

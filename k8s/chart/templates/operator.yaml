@@ -69,9 +69,7 @@ spec:
           ports:
             - { name: http, containerPort: 8085 }
           {{- include "pgbaton.probes" "HTTP" | nindent 10 }}
-          resources:
-            requests: { cpu: 50m, memory: 192Mi }
-            limits: { memory: 512Mi }
+          resources: {{ toJson .Values.operator.resources }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }
       volumes:

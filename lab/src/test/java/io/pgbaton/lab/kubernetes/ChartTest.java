@@ -44,6 +44,7 @@ class ChartTest {
     @CsvSource({
         "etcd.members=2, members",
         "gateway.replicsa=1, replicsa",
+        "monitor.resources.limits.memory=1GB, memory",
         "images.pullPolicy=always, pullPolicy"
     })
     void shouldRejectAnInvalidValue(String value, String named) {
@@ -82,6 +83,17 @@ class ChartTest {
         assertThat(objects.toString())
                 .contains("broker:9093", "PGBATON_PROBE_TIMEOUT", "PodMonitor")
                 .doesNotContain("kafka:9092", "KAFKA_SSL");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd, 1", "coordinator, 1", "monitor, 3", "gateway, 1", "operator, 1", "kafka, 1"})
+    void shouldSetACpuRequestAndKeepTheMemoryLimit(String section, int workloads)
+            throws IOException {
+        assertThat(render("--set=" + section + ".resources.requests.cpu=2"))
+                .map(object -> object.at("/spec/template/spec/containers/0/resources"))
+                .filteredOn(resources -> resources.at("/requests/cpu").asText().equals("2"))
+                .hasSize(workloads)
+                .allMatch(resources -> resources.path("limits").has("memory"));
     }
 
     /** Helm can read only files inside the chart, so it has a copy. */
