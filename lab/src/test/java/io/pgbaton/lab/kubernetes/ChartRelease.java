@@ -46,6 +46,19 @@ final class ChartRelease {
                         .toArray(String[]::new));
     }
 
+    /** Runs etcdctl with access to all keys. */
+    static String etcdctl(String request) {
+        return SYSTEM.run(
+                "exec",
+                "etcd-0",
+                "--",
+                "bash",
+                "-c",
+                ETCDCTL
+                        + "--cert=/run/secrets/tls/tls.crt --key=/run/secrets/tls/tls.key "
+                        + request);
+    }
+
     private static void run(Stream<String> words) {
         Commands.run(
                 Stream.concat(

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.store.Json;
+import io.pgbaton.cluster.store.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +142,11 @@ abstract class OperatorFleetTest {
             assertThat(cluster.sql("update before_power_loss set n = 2 returning *"))
                     .containsExactly("2");
         }
+        // The ledger has only the failovers of one window, for which the budget is three.
+        String ledger = ChartRelease.etcdctl("get --print-value-only " + Key.fleet().path());
+        assertThat(Json.read(ledger, FleetLedger.class).begun())
+                .extracting(FleetLedger.Entry::cluster)
+                .containsAll(oldPrimaries.keySet());
         assertThat(SHOP.run("get", "events", "--field-selector=reason=PrimaryChanged"))
                 .contains("batoncluster/carts");
     }

@@ -1,7 +1,5 @@
 package io.pgbaton.lab.kubernetes;
 
-import static io.pgbaton.lab.kubernetes.ChartRelease.ETCDCTL;
-import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -203,14 +201,7 @@ abstract class OperatorLifecycleTest {
     void shouldWaitForConsentWhenEtcdHasLostTheCluster() {
         // Given
         String primary = ORDERS.primary();
-        SYSTEM.run(
-                "exec",
-                "etcd-0",
-                "--",
-                "bash",
-                "-c",
-                ETCDCTL
-                        + "--cert=/run/secrets/tls/tls.crt --key=/run/secrets/tls/tls.key del --prefix /pgbaton/v1/clusters/");
+        ChartRelease.etcdctl("del --prefix /pgbaton/v1/clusters/");
         ORDERS.awaitCondition("Accepted", "False StateLost");
         assertThat(ORDERS.condition("FailoverPossible")).doesNotStartWith("True");
 

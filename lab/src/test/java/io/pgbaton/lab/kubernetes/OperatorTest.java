@@ -25,6 +25,8 @@ class OperatorTest {
                 "upgrade",
                 "--install",
                 "--set=monitor.env.PGBATON_PROBE_TIMEOUT=2s,monitor.env.PGBATON_PROBE_INTERVAL=400ms",
+                // The failovers of one test must count together, however slow the machine is.
+                "--set=coordinator.env.PGBATON_FLEET_WINDOW=5m",
                 "--set=gateway.replicas=1");
         SYSTEM.run("label", "namespace", SYSTEM.namespace(), ResourceCluster.RESTRICTED);
     }
