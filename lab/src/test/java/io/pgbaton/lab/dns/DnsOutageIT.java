@@ -101,7 +101,7 @@ class DnsOutageIT {
             lab.dns().set(Mode.SILENT);
 
             // When
-            LabAdoption.cli(lab, "switchover");
+            named.switchOver();
 
             // Then
             assertThat(CLUSTER.topology().primary()).isNotEqualTo(old);
@@ -196,7 +196,7 @@ class DnsOutageIT {
         try (LoadClient load = CLUSTER.load()) {
             // When: it becomes the primary
             lab.dns().set(Mode.SILENT);
-            LabAdoption.cli(lab, "switchover", "--to", node);
+            named.switchOver("--to", node);
 
             // Then
             Health.await(lab);
