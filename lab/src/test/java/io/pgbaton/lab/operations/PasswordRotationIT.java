@@ -87,7 +87,6 @@ class PasswordRotationIT {
     @Test
     void shouldRefuseTheTemporaryRolesUntilTheyWorkEverywhere() {
         // Given: one standby and the pools do not accept the roles yet
-        awaitHealthyStatus();
         PostgresServer forgotten = lab.node(CLUSTER.topology().rule().voters().first());
         rotation.createTemporaryRoles();
         rotation.addTemporaryPasswords();
@@ -97,14 +96,8 @@ class PasswordRotationIT {
         PostgresServer primary = lab.node(CLUSTER.topology().primary());
         primary.asSuperuser("revoke pgbaton_monitor from pgbaton_monitor_tmp");
 
-        // When: apply objects to a pool only while the current login works there, and pgpool-II may
-        // still be recovering from an earlier test's failovers
-        String refusal =
-                await().atMost(SOON)
-                        .until(
-                                () -> errorOf(rotation::applyTemporaryRoles),
-                                error ->
-                                        error.isEmpty() || error.contains("through pool pgpool: "));
+        // When
+        String refusal = errorOf(rotation::applyTemporaryRoles);
 
         // Then
         primary.asSuperuser("grant pgbaton_monitor to pgbaton_monitor_tmp");

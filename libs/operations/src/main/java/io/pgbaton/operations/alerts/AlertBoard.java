@@ -38,18 +38,10 @@ public final class AlertBoard implements AutoCloseable {
     private final Store store;
     private final String cluster;
     private final @Nullable LeaderGuard fence;
-    private final Consumer<Event> events;
+    private final Consumer<Event> news;
 
-    private final Map<Key<FiringAlert>, DesiredState> pending = new LinkedHashMap<>();
+    private final Map<Key<FiringAlert>, DesiredState> wishes = new LinkedHashMap<>();
     private final Map<String, Versioned<FiringAlert>> known = new HashMap<>();
-
-    /**
-     * The changes that need an event, and to which etcd has not responded. A retry may find such a
-     * change already stored, and must still publish its event. Only the background thread uses this
-     * map.
-     */
-    private final Map<Key<FiringAlert>, DesiredState> unconfirmed = new HashMap<>();
-
     private boolean loaded;
     private boolean busy;
     private boolean closed;
@@ -63,41 +55,40 @@ public final class AlertBoard implements AutoCloseable {
         /**
          * The alert is not firing.
          *
-         * @param alwaysPublish whether to publish the resolution even if etcd has no record of the
-         *     alert
+         * @param told whether to publish the resolution even if etcd has no record of the alert
          */
-        record Closed(AlertResolved alert, boolean alwaysPublish) implements DesiredState {}
+        record Closed(AlertResolved alert, boolean told) implements DesiredState {}
     }
 
     /**
      * Creates the alert board of one cluster.
      *
      * @param fence the decider's guard on etcd writes; null if the caller has none
-     * @param events the consumer of the events for opened and resolved alerts
+     * @param news the consumer of the events for opened and resolved alerts
      */
     public AlertBoard(
-            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> events) {
+            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> news) {
         this.store = store;
         this.cluster = cluster;
         this.fence = fence;
-        this.events = events;
+        this.news = news;
     }
 
     /**
      * Marks an alert as firing. A change to only its text is stored, but publishes no new event.
      */
     public void open(AlertOpened alert) {
-        enqueue(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
+        wish(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
     }
 
     /** Resolves an alert that the caller knows was firing, and always publishes the resolution. */
     public void resolve(AlertResolved alert) {
-        enqueue(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
+        wish(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
     }
 
     /** Marks an alert as not firing. Publishes a resolution only if the alert is stored in etcd. */
     public void clear(String subject, String alert, Instant at) {
-        enqueue(
+        wish(
                 key(subject, alert),
                 new DesiredState.Closed(new AlertResolved(cluster, subject, alert, at), false));
     }
@@ -106,16 +97,16 @@ public final class AlertBoard implements AutoCloseable {
         return Key.alert(cluster, alert, subject);
     }
 
-    private synchronized void enqueue(Key<FiringAlert> key, DesiredState desired) {
-        if (closed || (loaded && !pending.containsKey(key) && holds(key, desired))) {
+    private synchronized void wish(Key<FiringAlert> key, DesiredState wish) {
+        if (closed || (loaded && !wishes.containsKey(key) && holds(key, wish))) {
             return;
         }
         // A clear() must not replace a pending resolve(), whose event is always published.
-        if (!(desired instanceof DesiredState.Closed(var alert, boolean alwaysPublish)
-                && !alwaysPublish
-                && pending.get(key) instanceof DesiredState.Closed)) {
-            pending.remove(key);
-            pending.put(key, desired);
+        if (!(wish instanceof DesiredState.Closed(var alert, boolean told)
+                && !told
+                && wishes.get(key) instanceof DesiredState.Closed)) {
+            wishes.remove(key);
+            wishes.put(key, wish);
         }
         if (!busy) {
             busy = true;
@@ -123,13 +114,13 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private boolean holds(Key<FiringAlert> key, DesiredState desired) {
-        Versioned<FiringAlert> stored = known.get(key.path());
-        return switch (desired) {
+    private boolean holds(Key<FiringAlert> key, DesiredState wish) {
+        Versioned<FiringAlert> stands = known.get(key.path());
+        return switch (wish) {
             case DesiredState.Open(AlertOpened alert) ->
-                    stored != null && stored.value().equals(firing(alert, stored.value().since()));
-            case DesiredState.Closed(AlertResolved alert, boolean alwaysPublish) ->
-                    stored == null && !alwaysPublish;
+                    stands != null
+                            && stands.value().equals(standing(alert, stands.value().since()));
+            case DesiredState.Closed(AlertResolved alert, boolean told) -> stands == null && !told;
         };
     }
 
@@ -153,17 +144,16 @@ public final class AlertBoard implements AutoCloseable {
     }
 
     private synchronized Map.@Nullable Entry<Key<FiringAlert>, DesiredState> next() {
-        if (closed || pending.isEmpty()) {
+        if (closed || wishes.isEmpty()) {
             busy = false;
             return null;
         }
-        var first = pending.entrySet().iterator().next();
+        var first = wishes.entrySet().iterator().next();
         return Map.entry(first.getKey(), first.getValue());
     }
 
-    private synchronized void done(Key<FiringAlert> key, DesiredState desired) {
-        pending.remove(key, desired);
-        unconfirmed.remove(key);
+    private synchronized void done(Key<FiringAlert> key, DesiredState wish) {
+        wishes.remove(key, wish);
     }
 
     private synchronized void forget() {
@@ -173,38 +163,27 @@ public final class AlertBoard implements AutoCloseable {
     /**
      * Writes the desired state to etcd. Returns false if the write conflicted with another writer.
      */
-    private boolean writeDesiredState(Key<FiringAlert> key, DesiredState desired) {
+    private boolean writeDesiredState(Key<FiringAlert> key, DesiredState wish) {
         load();
-        Versioned<FiringAlert> stored;
+        Versioned<FiringAlert> stands;
         synchronized (this) {
-            stored = known.get(key.path());
+            stands = known.get(key.path());
         }
-        return switch (desired) {
-            case DesiredState.Open open -> write(key, open, stored);
-            case DesiredState.Closed over -> delete(key, over, stored);
+        return switch (wish) {
+            case DesiredState.Open open -> write(key, open, stands);
+            case DesiredState.Closed over -> delete(key, over, stands);
         };
     }
 
     private boolean write(
-            Key<FiringAlert> key, DesiredState.Open open, @Nullable Versioned<FiringAlert> stored) {
+            Key<FiringAlert> key, DesiredState.Open open, @Nullable Versioned<FiringAlert> stands) {
         AlertOpened alert = open.alert();
-        FiringAlert next = firing(alert, stored == null ? alert.at() : stored.value().since());
-        boolean publish =
-                stored == null
-                        || !stored.value().severity().equals(alert.severity())
-                        || unconfirmed.get(key) instanceof DesiredState.Open;
-        try {
-            if (!commit(Change.put(key, Optional.ofNullable(stored), next))) {
-                return false;
-            }
-        } catch (StoreUnavailable e) {
-            if (publish) {
-                unconfirmed.put(key, open);
-            }
-            throw e;
+        FiringAlert next = standing(alert, stands == null ? alert.at() : stands.value().since());
+        if (!commit(Change.put(key, Optional.ofNullable(stands), next))) {
+            return false;
         }
-        if (publish) {
-            events.accept(alert);
+        if (stands == null || !stands.value().severity().equals(alert.severity())) {
+            news.accept(alert);
         }
         done(key, open);
         return true;
@@ -213,19 +192,12 @@ public final class AlertBoard implements AutoCloseable {
     private boolean delete(
             Key<FiringAlert> key,
             DesiredState.Closed over,
-            @Nullable Versioned<FiringAlert> stored) {
-        try {
-            if (stored != null && !commit(Change.delete(key, stored))) {
-                return false;
-            }
-        } catch (StoreUnavailable e) {
-            unconfirmed.put(key, over);
-            throw e;
+            @Nullable Versioned<FiringAlert> stands) {
+        if (stands != null && !commit(Change.delete(key, stands))) {
+            return false;
         }
-        if (stored != null
-                || over.alwaysPublish()
-                || unconfirmed.get(key) instanceof DesiredState.Closed) {
-            events.accept(over.alert());
+        if (stands != null || over.told()) {
+            news.accept(over.alert());
         }
         done(key, over);
         return true;
@@ -261,7 +233,7 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private static FiringAlert firing(AlertOpened alert, Instant since) {
+    private static FiringAlert standing(AlertOpened alert, Instant since) {
         return new FiringAlert(
                 alert.subject(),
                 alert.alert(),
