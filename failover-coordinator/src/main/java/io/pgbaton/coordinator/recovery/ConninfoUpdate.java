@@ -35,6 +35,8 @@ public final class ConninfoUpdate {
               from (select) one left join pg_stat_wal_receiver r on true
             """;
 
+    private static final String LOADED = "show primary_conninfo";
+
     private final ReentrantLock turn = new ReentrantLock();
 
     /**
@@ -91,7 +93,9 @@ public final class ConninfoUpdate {
         Map<String, String> files = control.fileSettings("primary_slot_name", "primary_conninfo");
         String found = Redial.stripRedialSpace(files.get("primary_conninfo"));
         String wanted = change.of(found);
-        if (found.equals(wanted)) {
+        // An earlier attempt may have written the file, and then failed before the reload.
+        if (found.equals(wanted)
+                && found.equals(Redial.stripRedialSpace(control.execute(LOADED).single()))) {
             return true;
         }
         if (!slot.equals(files.get("primary_slot_name"))

@@ -5,7 +5,6 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.EventType;
-import io.pgbaton.gateway.status.UnknownStatus;
 import io.pgbaton.operations.eventtext.EventLine;
 import io.pgbaton.operations.eventtext.EventSummary;
 import io.pgbaton.operations.status.ClusterStatus;
@@ -69,9 +68,7 @@ public record Page(
                 @Nullable Recovery recovery) {
             FailureForecast outlook = status.outlook();
             return new Card(
-                    UnknownStatus.explanation(status)
-                            .map(text -> new Headline(Headline.Tone.TROUBLE, text))
-                            .orElseGet(() -> Headline.of(status)),
+                    Headline.of(status),
                     outlook == null ? List.of() : outlook.describe(),
                     lag,
                     status,

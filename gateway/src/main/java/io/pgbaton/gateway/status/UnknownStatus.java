@@ -3,6 +3,7 @@ package io.pgbaton.gateway.status;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.operations.status.ClusterStatus;
+import io.pgbaton.operations.status.Headline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class UnknownStatus {
 
-    private static final String ALERT = "status-unknown";
+    private static final String ALERT = Headline.STATUS_UNKNOWN;
 
     /** The maximum length of a cause, in characters. A parser's message can quote the value. */
     private static final int LONGEST_CAUSE = 400;

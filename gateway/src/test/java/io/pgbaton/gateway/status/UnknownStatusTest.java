@@ -12,7 +12,6 @@ import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.gateway.page.Page;
 import io.pgbaton.gateway.store.EtcdMirror;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
@@ -87,7 +86,7 @@ class UnknownStatusTest {
         assertThat(all).extracting(ClusterStatus::cluster).containsExactly("billing", "orders");
         assertThat(all.getFirst().alerts()).isEmpty();
         assertThat(all.getFirst().nodes()).hasSize(2);
-        Headline headline = Page.Card.of(all.getLast(), Map.of(), null).headline();
+        Headline headline = Headline.of(all.getLast());
         assertThat(headline.tone()).isEqualTo(Headline.Tone.TROUBLE);
         assertThat(headline.text()).startsWith("The status of orders is unknown").contains(path);
         assertThat(HealthProblems.of(all.getLast())).anyMatch(line -> line.contains(path));

@@ -3,6 +3,9 @@ package io.pgbaton.lab.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.connect.node.Conninfo;
+import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.Sql;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
@@ -14,6 +17,11 @@ import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.DnsServer.Mode;
 import io.pgbaton.lab.server.LabNames;
+import io.pgbaton.lab.server.Secrets.Role;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +101,7 @@ class DnsOutageIT {
             lab.dns().set(Mode.SILENT);
 
             // When
-            LabAdoption.cli(lab, "switchover");
+            named.switchOver();
 
             // Then
             assertThat(CLUSTER.topology().primary()).isNotEqualTo(old);
@@ -188,7 +196,7 @@ class DnsOutageIT {
         try (LoadClient load = CLUSTER.load()) {
             // When: it becomes the primary
             lab.dns().set(Mode.SILENT);
-            LabAdoption.cli(lab, "switchover", "--to", node);
+            named.switchOver("--to", node);
 
             // Then
             Health.await(lab);
@@ -220,6 +228,36 @@ class DnsOutageIT {
             CLUSTER.assertWritesGoOn(load, node);
             assertThat(load.report(System.nanoTime()).failedStatements()).isZero();
         }
+    }
+
+    @Test
+    void shouldCompleteAChangeOfHostaddrThatWasWrittenButNotReloaded() throws SQLException {
+        // Given: a standby without hostaddr, whose control lock keeps the decider from repairing it
+        String primary = CLUSTER.topology().primary();
+        String address = CLUSTER.lab().node(primary).address();
+        String standby = CLUSTER.topology().rule().voters().first();
+        try (Connection connection = CLUSTER.lab().node(standby).connect(Role.CONTROL, "postgres");
+                Statement statement = connection.createStatement()) {
+            ResultSet row =
+                    statement.executeQuery(
+                            "select current_setting('primary_conninfo'), pg_advisory_lock(%d)"
+                                    .formatted(ControlSession.LOCK_KEY));
+            assertThat(row.next()).isTrue();
+            String wanted = row.getString(1);
+            String set = "alter system set primary_conninfo = ";
+            statement.execute(set + Sql.literal(Conninfo.withHostaddr(wanted, null)));
+            statement.execute("select pg_reload_conf()");
+            Await.until(
+                    "the standby to reconnect",
+                    NamedCluster.SOON,
+                    () -> !named.streamsFrom(standby, address));
+
+            // When
+            statement.execute(set + Sql.literal(wanted));
+        }
+
+        // Then
+        named.awaitFollowedAt(primary, address);
     }
 
     private static String logsOf(String... kinds) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
-import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.DnsServer.Mode;
@@ -46,7 +45,7 @@ class DnsPgpoolIT {
             lab.dns().set(Mode.SILENT);
 
             // When
-            LabAdoption.cli(lab, "switchover");
+            named.switchOver();
             Health.await(lab);
             CLUSTER.awaitWrites(load);
             String second = CLUSTER.topology().primary();

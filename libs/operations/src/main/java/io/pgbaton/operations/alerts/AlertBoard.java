@@ -38,10 +38,18 @@ public final class AlertBoard implements AutoCloseable {
     private final Store store;
     private final String cluster;
     private final @Nullable LeaderGuard fence;
-    private final Consumer<Event> news;
+    private final Consumer<Event> events;
 
-    private final Map<Key<FiringAlert>, DesiredState> wishes = new LinkedHashMap<>();
+    private final Map<Key<FiringAlert>, DesiredState> pending = new LinkedHashMap<>();
     private final Map<String, Versioned<FiringAlert>> known = new HashMap<>();
+
+    /**
+     * The changes that need an event, and to which etcd has not responded. A retry may find such a
+     * change already stored, and must still publish its event. Only the background thread uses this
+     * map.
+     */
+    private final Map<Key<FiringAlert>, DesiredState> unconfirmed = new HashMap<>();
+
     private boolean loaded;
     private boolean busy;
     private boolean closed;
@@ -55,40 +63,41 @@ public final class AlertBoard implements AutoCloseable {
         /**
          * The alert is not firing.
          *
-         * @param told whether to publish the resolution even if etcd has no record of the alert
+         * @param alwaysPublish whether to publish the resolution even if etcd has no record of the
+         *     alert
          */
-        record Closed(AlertResolved alert, boolean told) implements DesiredState {}
+        record Closed(AlertResolved alert, boolean alwaysPublish) implements DesiredState {}
     }
 
     /**
      * Creates the alert board of one cluster.
      *
      * @param fence the decider's guard on etcd writes; null if the caller has none
-     * @param news the consumer of the events for opened and resolved alerts
+     * @param events the consumer of the events for opened and resolved alerts
      */
     public AlertBoard(
-            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> news) {
+            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> events) {
         this.store = store;
         this.cluster = cluster;
         this.fence = fence;
-        this.news = news;
+        this.events = events;
     }
 
     /**
      * Marks an alert as firing. A change to only its text is stored, but publishes no new event.
      */
     public void open(AlertOpened alert) {
-        wish(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
+        enqueue(key(alert.subject(), alert.alert()), new DesiredState.Open(alert));
     }
 
     /** Resolves an alert that the caller knows was firing, and always publishes the resolution. */
     public void resolve(AlertResolved alert) {
-        wish(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
+        enqueue(key(alert.subject(), alert.alert()), new DesiredState.Closed(alert, true));
     }
 
     /** Marks an alert as not firing. Publishes a resolution only if the alert is stored in etcd. */
     public void clear(String subject, String alert, Instant at) {
-        wish(
+        enqueue(
                 key(subject, alert),
                 new DesiredState.Closed(new AlertResolved(cluster, subject, alert, at), false));
     }
@@ -97,16 +106,16 @@ public final class AlertBoard implements AutoCloseable {
         return Key.alert(cluster, alert, subject);
     }
 
-    private synchronized void wish(Key<FiringAlert> key, DesiredState wish) {
-        if (closed || (loaded && !wishes.containsKey(key) && holds(key, wish))) {
+    private synchronized void enqueue(Key<FiringAlert> key, DesiredState desired) {
+        if (closed || (loaded && !pending.containsKey(key) && holds(key, desired))) {
             return;
         }
         // A clear() must not replace a pending resolve(), whose event is always published.
-        if (!(wish instanceof DesiredState.Closed(var alert, boolean told)
-                && !told
-                && wishes.get(key) instanceof DesiredState.Closed)) {
-            wishes.remove(key);
-            wishes.put(key, wish);
+        if (!(desired instanceof DesiredState.Closed(var alert, boolean alwaysPublish)
+                && !alwaysPublish
+                && pending.get(key) instanceof DesiredState.Closed)) {
+            pending.remove(key);
+            pending.put(key, desired);
         }
         if (!busy) {
             busy = true;
@@ -114,13 +123,13 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private boolean holds(Key<FiringAlert> key, DesiredState wish) {
-        Versioned<FiringAlert> stands = known.get(key.path());
-        return switch (wish) {
+    private boolean holds(Key<FiringAlert> key, DesiredState desired) {
+        Versioned<FiringAlert> stored = known.get(key.path());
+        return switch (desired) {
             case DesiredState.Open(AlertOpened alert) ->
-                    stands != null
-                            && stands.value().equals(standing(alert, stands.value().since()));
-            case DesiredState.Closed(AlertResolved alert, boolean told) -> stands == null && !told;
+                    stored != null && stored.value().equals(firing(alert, stored.value().since()));
+            case DesiredState.Closed(AlertResolved alert, boolean alwaysPublish) ->
+                    stored == null && !alwaysPublish;
         };
     }
 
@@ -144,16 +153,17 @@ public final class AlertBoard implements AutoCloseable {
     }
 
     private synchronized Map.@Nullable Entry<Key<FiringAlert>, DesiredState> next() {
-        if (closed || wishes.isEmpty()) {
+        if (closed || pending.isEmpty()) {
             busy = false;
             return null;
         }
-        var first = wishes.entrySet().iterator().next();
+        var first = pending.entrySet().iterator().next();
         return Map.entry(first.getKey(), first.getValue());
     }
 
-    private synchronized void done(Key<FiringAlert> key, DesiredState wish) {
-        wishes.remove(key, wish);
+    private synchronized void done(Key<FiringAlert> key, DesiredState desired) {
+        pending.remove(key, desired);
+        unconfirmed.remove(key);
     }
 
     private synchronized void forget() {
@@ -163,27 +173,38 @@ public final class AlertBoard implements AutoCloseable {
     /**
      * Writes the desired state to etcd. Returns false if the write conflicted with another writer.
      */
-    private boolean writeDesiredState(Key<FiringAlert> key, DesiredState wish) {
+    private boolean writeDesiredState(Key<FiringAlert> key, DesiredState desired) {
         load();
-        Versioned<FiringAlert> stands;
+        Versioned<FiringAlert> stored;
         synchronized (this) {
-            stands = known.get(key.path());
+            stored = known.get(key.path());
         }
-        return switch (wish) {
-            case DesiredState.Open open -> write(key, open, stands);
-            case DesiredState.Closed over -> delete(key, over, stands);
+        return switch (desired) {
+            case DesiredState.Open open -> write(key, open, stored);
+            case DesiredState.Closed over -> delete(key, over, stored);
         };
     }
 
     private boolean write(
-            Key<FiringAlert> key, DesiredState.Open open, @Nullable Versioned<FiringAlert> stands) {
+            Key<FiringAlert> key, DesiredState.Open open, @Nullable Versioned<FiringAlert> stored) {
         AlertOpened alert = open.alert();
-        FiringAlert next = standing(alert, stands == null ? alert.at() : stands.value().since());
-        if (!commit(Change.put(key, Optional.ofNullable(stands), next))) {
-            return false;
+        FiringAlert next = firing(alert, stored == null ? alert.at() : stored.value().since());
+        boolean publish =
+                stored == null
+                        || !stored.value().severity().equals(alert.severity())
+                        || unconfirmed.get(key) instanceof DesiredState.Open;
+        try {
+            if (!commit(Change.put(key, Optional.ofNullable(stored), next))) {
+                return false;
+            }
+        } catch (StoreUnavailable e) {
+            if (publish) {
+                unconfirmed.put(key, open);
+            }
+            throw e;
         }
-        if (stands == null || !stands.value().severity().equals(alert.severity())) {
-            news.accept(alert);
+        if (publish) {
+            events.accept(alert);
         }
         done(key, open);
         return true;
@@ -192,12 +213,19 @@ public final class AlertBoard implements AutoCloseable {
     private boolean delete(
             Key<FiringAlert> key,
             DesiredState.Closed over,
-            @Nullable Versioned<FiringAlert> stands) {
-        if (stands != null && !commit(Change.delete(key, stands))) {
-            return false;
+            @Nullable Versioned<FiringAlert> stored) {
+        try {
+            if (stored != null && !commit(Change.delete(key, stored))) {
+                return false;
+            }
+        } catch (StoreUnavailable e) {
+            unconfirmed.put(key, over);
+            throw e;
         }
-        if (stands != null || over.told()) {
-            news.accept(over.alert());
+        if (stored != null
+                || over.alwaysPublish()
+                || unconfirmed.get(key) instanceof DesiredState.Closed) {
+            events.accept(over.alert());
         }
         done(key, over);
         return true;
@@ -233,7 +261,7 @@ public final class AlertBoard implements AutoCloseable {
         }
     }
 
-    private static FiringAlert standing(AlertOpened alert, Instant since) {
+    private static FiringAlert firing(AlertOpened alert, Instant since) {
         return new FiringAlert(
                 alert.subject(),
                 alert.alert(),

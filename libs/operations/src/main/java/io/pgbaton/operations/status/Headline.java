@@ -33,6 +33,11 @@ public record Headline(Tone tone, String text) {
     /** The name of the alert that explains why it is unknown whether commits complete. */
     private static final String UNPROVEN = "writes-unproven";
 
+    /**
+     * The name of the alert with which the gateway reports that it cannot read a cluster's status.
+     */
+    public static final String STATUS_UNKNOWN = "status-unknown";
+
     /** How urgently the state needs an operator's attention, most urgent first. */
     public enum Tone {
         /** An operator must act. */
@@ -50,6 +55,10 @@ public record Headline(Tone tone, String text) {
         Journal journal = status.journal();
         CurrentVerdict verdict = status.verdict();
         Suspicion suspicion = status.suspicion();
+        Optional<FiringAlert> unknown = firing(status, STATUS_UNKNOWN);
+        if (unknown.isPresent()) {
+            return new Headline(Tone.TROUBLE, unknown.get().text());
+        }
         if (!status.quorum()) {
             return new Headline(Tone.TROUBLE, withoutStore(status));
         }
@@ -79,8 +88,7 @@ public record Headline(Tone tone, String text) {
         if (topology == null) {
             return adoption(status);
         }
-        Optional<FiringAlert> waiting =
-                status.alerts().stream().filter(a -> a.alert().equals(NO_WRITES)).findFirst();
+        Optional<FiringAlert> waiting = firing(status, NO_WRITES);
         if (waiting.isPresent()) {
             return new Headline(
                     Tone.TROUBLE, EventSummary.sentence(waiting.get().text(), topology.primary()));
@@ -96,8 +104,7 @@ public record Headline(Tone tone, String text) {
                     suspicion.primary()
                             + " may be down: clients are paused until that is decided.");
         }
-        Optional<FiringAlert> unproven =
-                status.alerts().stream().filter(a -> a.alert().equals(UNPROVEN)).findFirst();
+        Optional<FiringAlert> unproven = firing(status, UNPROVEN);
         if (unproven.isPresent()) {
             return new Headline(
                     Tone.WARNING, EventSummary.sentence(unproven.get().text(), topology.primary()));
@@ -154,6 +161,10 @@ public record Headline(Tone tone, String text) {
             }
         }
         return Optional.empty();
+    }
+
+    private static Optional<FiringAlert> firing(ClusterStatus status, String name) {
+        return status.alerts().stream().filter(alert -> alert.alert().equals(name)).findFirst();
     }
 
     private static String behind(ClusterStatus status, Refusal refusal) {

@@ -17,13 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class AlertBoardTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
 
     private final MemoryStore store = new MemoryStore();
-    private final List<Event> told = new CopyOnWriteArrayList<>();
+    private final List<Event> published = new CopyOnWriteArrayList<>();
     private final AlertBoard board = board();
 
     @Test
@@ -32,7 +34,7 @@ class AlertBoardTest {
         board.open(alert("warning", "one is missing", NOON));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
         assertThat(stored())
                 .contains(
                         new FiringAlert(
@@ -48,7 +50,7 @@ class AlertBoardTest {
     void shouldNotRepublishAnAlertThatAPredecessorPublished() {
         // Given
         board.open(alert("warning", "one is missing", NOON));
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
         AlertBoard successor = board();
 
         // When
@@ -60,7 +62,7 @@ class AlertBoardTest {
                                 assertThat(stored().map(FiringAlert::text))
                                         .contains("one is missing, still"));
         assertThat(stored().map(FiringAlert::since)).contains(NOON);
-        assertThat(told).hasSize(1);
+        assertThat(published).hasSize(1);
     }
 
     @Test
@@ -76,7 +78,7 @@ class AlertBoardTest {
                         () -> assertThat(stored().map(FiringAlert::severity)).contains("critical"));
         await().untilAsserted(
                         () ->
-                                assertThat(told.getLast())
+                                assertThat(published.getLast())
                                         .isInstanceOfSatisfying(
                                                 AlertOpened.class,
                                                 last ->
@@ -88,7 +90,7 @@ class AlertBoardTest {
     void shouldResolveAPredecessorsAlertOnceItsConditionClears() {
         // Given
         board.open(alert("warning", "one is missing", NOON));
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
         AlertBoard successor = board();
 
         // When
@@ -96,8 +98,8 @@ class AlertBoardTest {
         successor.clear("orders", "degraded", NOON.plusSeconds(6));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(2));
-        assertThat(told.getLast())
+        await().untilAsserted(() -> assertThat(published).hasSize(2));
+        assertThat(published.getLast())
                 .isEqualTo(new AlertResolved("orders", "orders", "degraded", NOON.plusSeconds(5)));
         assertThat(stored()).isEmpty();
     }
@@ -109,7 +111,7 @@ class AlertBoardTest {
         board.resolve(new AlertResolved("orders", "orders", "degraded", NOON));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
     }
 
     @Test
@@ -123,20 +125,30 @@ class AlertBoardTest {
 
         // Then
         await().untilAsserted(() -> assertThat(stored()).isPresent());
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
     }
 
-    @Test
-    void shouldWriteOnceWhenAnAnswerIsLost() {
+    @ParameterizedTest
+    @EnumSource(MemoryStore.Fault.class)
+    void shouldPublishEachChangeOnceIfEtcdDoesNotRespond(MemoryStore.Fault fault) {
         // Given
-        store.fail(MemoryStore.Fault.ANSWER_LOST);
+        AlertOpened warning = alert("warning", "one is missing", NOON);
+        AlertOpened critical = alert("critical", "all are missing", NOON);
+        AlertResolved resolved = new AlertResolved("orders", "orders", "degraded", NOON);
 
         // When
-        board.open(alert("warning", "one is missing", NOON));
-        board.clear("orders", "other", NOON);
+        for (AlertOpened alert : List.of(warning, critical)) {
+            store.fail(fault);
+            board.open(alert);
+            await().until(() -> published.contains(alert));
+        }
+        store.fail(fault);
+        board.clear("orders", "degraded", NOON);
 
         // Then
-        await().untilAsserted(() -> assertThat(stored()).isPresent());
+        await().untilAsserted(
+                        () -> assertThat(published).containsExactly(warning, critical, resolved));
+        assertThat(stored()).isEmpty();
     }
 
     @Test
@@ -145,7 +157,7 @@ class AlertBoardTest {
         store.put(Key.decider("orders"), new Member("newer", "127.0.0.1:8082", NOON));
         AlertBoard old =
                 new AlertBoard(
-                        store, "orders", new LeaderGuard(Key.decider("orders"), 1), told::add);
+                        store, "orders", new LeaderGuard(Key.decider("orders"), 1), published::add);
 
         // When
         old.open(alert("warning", "one is missing", NOON));
@@ -153,12 +165,12 @@ class AlertBoardTest {
         board.open(new AlertOpened("orders", "pg2", "restart-needed", "warning", "x", "y", NOON));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(published).hasSize(1));
         assertThat(stored()).isEmpty();
     }
 
     private AlertBoard board() {
-        return new AlertBoard(store, "orders", null, told::add);
+        return new AlertBoard(store, "orders", null, published::add);
     }
 
     private Optional<FiringAlert> stored() {
