@@ -103,6 +103,10 @@ final class PasswordRotation {
         edit(
                 pgpool("pgpool.conf"),
                 text -> text.replace("'pgbaton_monitor'", "'pgbaton_monitor_tmp'"));
+        for (String key : List.of("health_check_password", "sr_check_password")) {
+            String line = "%s = 'TEXT%s'\n".formatted(key, newPassword(Role.MONITOR));
+            edit(pgpool("pgpool.conf"), text -> without(text, key) + line);
+        }
         reloadPools();
     }
 

@@ -16,9 +16,12 @@ import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Secrets.Role;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,6 +36,19 @@ class PasswordRotationIT {
 
     private final Lab lab = CLUSTER.lab();
     private final PasswordRotation rotation = new PasswordRotation(lab);
+
+    /** The pools log in as the monitor role too, and a failed check affects clients only later. */
+    @AfterEach
+    void assertThatNoCheckUsedAnOldPassword() throws IOException {
+        for (PostgresServer node : lab.nodes()) {
+            assertThat(Files.readAllLines(lab.run().log(node.name())))
+                    .filteredOn(
+                            line ->
+                                    line.contains(
+                                            "password authentication failed for user \"pgbaton_monitor"))
+                    .isEmpty();
+        }
+    }
 
     @Test
     void shouldRotateAllPasswordsWithoutAFailedStatement() {
