@@ -8,10 +8,6 @@ final class ChartRelease {
 
     static final Kubectl SYSTEM = new Kubectl("pgbaton-system");
 
-    /** The beginning of an etcdctl command in an etcd pod. */
-    static final String ETCDCTL =
-            "etcdctl --endpoints=https://localhost:2379 --cacert=/run/secrets/tls/ca.crt ";
-
     private ChartRelease() {}
 
     /**
@@ -48,15 +44,23 @@ final class ChartRelease {
 
     /** Runs etcdctl with access to all keys. */
     static String etcdctl(String request) {
-        return SYSTEM.run(
-                "exec",
-                "etcd-0",
-                "--",
-                "bash",
-                "-c",
-                ETCDCTL
-                        + "--cert=/run/secrets/tls/tls.crt --key=/run/secrets/tls/tls.key "
-                        + request);
+        return etcdctl(
+                SYSTEM.run(
+                        "exec",
+                        "etcd-0",
+                        "--",
+                        "cat",
+                        "/run/secrets/tls/tls.crt",
+                        "/run/secrets/tls/tls.key"),
+                request);
+    }
+
+    /** Runs etcdctl as the user of a certificate, which is given with its key in PEM format. */
+    static String etcdctl(String pem, String request) {
+        String script =
+                "printf %s \"$1\" >/dev/shm/client; etcdctl --endpoints=https://localhost:2379"
+                        + " --cacert=/run/secrets/tls/ca.crt --cert=/dev/shm/client --key=/dev/shm/client ";
+        return SYSTEM.run("exec", "etcd-0", "--", "bash", "-c", script + request, "-", pem);
     }
 
     private static void run(Stream<String> words) {

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -100,18 +101,30 @@ abstract class OperatorBackupTest {
 
         // Then
         assertThat(COPY.sql("table steps")).containsExactly("before");
-        COPY.awaitCondition("BackedUp", "True");
-        COPY.switchOverTo("copy-1");
         COPY.sql("insert into steps values ('copy')");
         assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
-        lose(COPY);
     }
 
     @Test
     @Order(3)
-    void shouldNeverInitializeAClusterThatHasBackups() {
+    void shouldBackUpAndSwitchOverTheCopyWithoutItsSource() {
         // Given
         lose(ORDERS);
+        COPY.awaitRecovered();
+
+        // When
+        COPY.switchOverTo(COPY.primary().equals("copy-1") ? "copy-2" : "copy-1");
+
+        // Then
+        COPY.awaitCondition("BackedUp", "True");
+        assertThat(COPY.sql("table steps")).containsExactly("before", "copy");
+        lose(COPY);
+    }
+
+    @Test
+    @Order(4)
+    void shouldNeverInitializeAClusterThatHasBackups() {
+        // Given: orders has lost its volumes
         TestBucket.describeTo(ORDERS, "revoked");
 
         // When
@@ -126,7 +139,26 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
+    void shouldStopAPodThatIsWaitingForData() {
+        // Given
+        String pod = "orders-1";
+        ResourceCluster.await(pod + " to wait", () -> SHOP.run("logs", pod).contains("will clone"));
+
+        // When: the image's stop signal, without the SIGKILL that ends a grace period. The
+        // container's exit can end this command too.
+        catchThrowable(() -> SHOP.run("exec", pod, "--", "sh", "-c", "kill -INT 1"));
+
+        // Then
+        ResourceCluster.await(
+                pod + " to stop",
+                () ->
+                        SHOP.run("logs", "--previous", pod)
+                                .contains("was stopped before PostgreSQL started"));
+    }
+
+    @Test
+    @Order(6)
     void shouldRecoverALostClusterFromItsOwnBackups() {
         // When
         ORDERS.edit("restore: { cluster: orders }");
@@ -138,7 +170,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(5)
+    @Order(7)
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // A rolling restart and a second cluster.
     void shouldBackUpAndRestoreWithWalG() {
         // Given
@@ -172,7 +204,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(6)
+    @Order(8)
     void shouldStopArchivingWhenTheSectionIsRemoved() {
         // When
         ORDERS.edit("restore: null, backup: null");

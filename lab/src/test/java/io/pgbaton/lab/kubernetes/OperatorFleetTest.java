@@ -1,7 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
-import static io.pgbaton.lab.kubernetes.ChartRelease.ETCDCTL;
 import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
+import static io.pgbaton.lab.kubernetes.ChartRelease.etcdctl;
 import static io.pgbaton.lab.kubernetes.Hosts.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -76,7 +76,8 @@ abstract class OperatorFleetTest {
         String own = "/pgbaton/v1/clusters/" + ORDERS.id() + "/";
         String other = "/pgbaton/v1/clusters/" + CRM_ORDERS.id() + "/";
         for (String secret : List.of("postgres-tls", "pgbouncer-tls")) {
-            assertThat(etcdctl(secret, "get " + own + "topology")).contains("primary");
+            String pem = ORDERS.secret(secret, "tls-combined.pem");
+            assertThat(etcdctl(pem, "get " + own + "topology")).contains("primary");
             for (String request :
                     List.of(
                             "get " + other + "topology",
@@ -86,7 +87,7 @@ abstract class OperatorFleetTest {
                             "put " + own + "spec {}",
                             "del " + own + "topology",
                             "user list")) {
-                assertThatThrownBy(() -> etcdctl(secret, request))
+                assertThatThrownBy(() -> etcdctl(pem, request))
                         .as(request)
                         .hasMessageContaining("permission denied");
             }
@@ -110,7 +111,7 @@ abstract class OperatorFleetTest {
         ALL.forEach(ResourceCluster::awaitSettled);
         String token = SYSTEM.run("exec", gateway.name(), "--", "cat", "/run/secrets/tls/token");
         SYSTEM.run("scale", "deploy/operator", "--replicas=0");
-        Kubectl.await(
+        ResourceCluster.await(
                 "the operator to stop",
                 () -> SYSTEM.list("pods", "app.kubernetes.io/name=operator").isEmpty());
         kube("kill", "control");
@@ -122,7 +123,7 @@ abstract class OperatorFleetTest {
             // Then
             oldPrimaries.forEach(
                     (id, old) ->
-                            Kubectl.await(
+                            ResourceCluster.await(
                                     id + " to fail over",
                                     () ->
                                             !Set.of(old, "")
@@ -130,12 +131,12 @@ abstract class OperatorFleetTest {
         } finally {
             kube("start", "control");
             kube("start", host);
-            Kubectl.await(
+            ResourceCluster.await(
                     "the API server",
                     () -> !SYSTEM.run("scale", "deploy/operator", "--replicas=1").isEmpty());
         }
         for (ResourceCluster cluster : ALL) {
-            Kubectl.await(
+            ResourceCluster.await(
                     "the new primary to be reported",
                     () -> !cluster.primary().equals(oldPrimaries.get(cluster.id())));
             cluster.awaitRecovered();
@@ -143,7 +144,7 @@ abstract class OperatorFleetTest {
                     .containsExactly("2");
         }
         // The ledger has only the failovers of one window, for which the budget is three.
-        String ledger = ChartRelease.etcdctl("get --print-value-only " + Key.fleet().path());
+        String ledger = etcdctl("get --print-value-only " + Key.fleet().path());
         assertThat(Json.read(ledger, FleetLedger.class).begun())
                 .extracting(FleetLedger.Entry::cluster)
                 .containsAll(oldPrimaries.keySet());
@@ -181,20 +182,6 @@ abstract class OperatorFleetTest {
         clashing.awaitCondition("Accepted", "False NameConflict: StatefulSet shop/carts-pool");
         clashing.delete();
         assertThat(CARTS.podUids()).isEqualTo(pods);
-    }
-
-    /** Runs etcdctl with the certificate in one of the Secrets of orders. */
-    private static String etcdctl(String secret, String request) {
-        String script = ETCDCTL + "--cert=/dev/shm/client --key=/dev/shm/client ";
-        return SYSTEM.run(
-                "exec",
-                "etcd-0",
-                "--",
-                "bash",
-                "-c",
-                "printf %s \"$1\" >/dev/shm/client; " + script + request,
-                "-",
-                ORDERS.secret(secret, "tls-combined.pem"));
     }
 
     /** Asks a gateway for a cluster's primary, without the API server. */

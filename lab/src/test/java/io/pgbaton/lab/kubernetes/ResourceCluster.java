@@ -2,15 +2,19 @@ package io.pgbaton.lab.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.pgbaton.lab.host.LabFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 
 /** A cluster that a BatonCluster resource declares, as its user sees it. */
 record ResourceCluster(Kubectl kubectl, String name) {
@@ -38,6 +42,16 @@ record ResourceCluster(Kubectl kubectl, String name) {
         }
     }
 
+    /** Waits for a change that can take minutes. Polls rarely, to leave the CPU to the clusters. */
+    static void await(String what, Callable<Boolean> condition) {
+        Awaitility.await(what)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(3))
+                .atMost(Kubectl.PATIENCE)
+                .ignoreException(LabFailure.class)
+                .until(condition);
+    }
+
     /** Applies a manifest in the cluster's namespace. */
     void apply(String manifest) {
         try {
@@ -57,7 +71,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
                 apiVersion: pgbaton.io/v1alpha1
                 kind: BatonCluster
                 metadata: { name: %s }
-                spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 20m }, %s }
+                spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 100m }, %s }
                 """
                         .formatted(name, String.join(", ", fields)));
     }
@@ -72,8 +86,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
     void delete() {
         String selector = selector();
         kubectl.run("delete", "batoncluster", name, Kubectl.TIMEOUT);
-        Kubectl.await(
-                "the pods of " + name + " to stop", () -> kubectl.list("pods", selector).isEmpty());
+        await("the pods of " + name + " to stop", () -> kubectl.list("pods", selector).isEmpty());
     }
 
     String selector() {
@@ -121,7 +134,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
     }
 
     void awaitCondition(String type, String start) {
-        Kubectl.await(
+        await(
                 "the condition %s of %s to be %s".formatted(type, name, start),
                 () -> condition(type).startsWith(start));
     }
@@ -131,7 +144,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
      * healthy.
      */
     void awaitSettled() {
-        Kubectl.await(
+        await(
                 name + " to be healthy",
                 () -> {
                     JsonNode status = status();
@@ -145,7 +158,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
      * until the cluster is healthy.
      */
     void awaitRecovered() {
-        Kubectl.await(
+        await(
                 name + " to recover",
                 () -> {
                     if (condition("Healthy").contains("on hold")) {
@@ -209,12 +222,12 @@ record ResourceCluster(Kubectl kubectl, String name) {
 
     void switchOverTo(String node) {
         if (!primary().equals(node)) {
-            Kubectl.await(
+            await(
                     "a switchover to " + node,
                     () ->
                             ChartRelease.pgbaton("--cluster", id(), "switchover", "--to", node)
                                     .contains(node + " is primary"));
-            Kubectl.await(node + " to be reported as the primary", () -> primary().equals(node));
+            await(node + " to be reported as the primary", () -> primary().equals(node));
             awaitSettled();
         }
     }
