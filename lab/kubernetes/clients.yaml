@@ -57,7 +57,8 @@ spec:
               until psql -Xq "$CONNECTION" -c 'create table if not exists kept (id uuid primary key default gen_random_uuid())' 2>/dev/null; do sleep 1; done
               { client short 1 & client long-1 40 & client long-2 52 & client long-3 68; } | tee -a /record/log
           resources:
-            requests: { cpu: 50m, memory: 32Mi }
+            # psql needs enough CPU to log in within connect_timeout while many services start on the same two cores.
+            requests: { cpu: 200m, memory: 32Mi }
             limits: { memory: 128Mi }
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           volumeMounts:
