@@ -19,9 +19,11 @@ import io.pgbaton.lab.server.Secrets.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,17 +39,18 @@ class PasswordRotationIT {
     private final Lab lab = CLUSTER.lab();
     private final PasswordRotation rotation = new PasswordRotation(lab);
 
+    private List<String> earlierRejections = List.of();
+
+    /** While the lab starts, the role has no password yet. */
+    @BeforeEach
+    void recordEarlierRejections() throws IOException {
+        earlierRejections = rejectedMonitorLogins();
+    }
+
     /** The pools log in as the monitor role too, and a failed check affects clients only later. */
     @AfterEach
     void assertThatNoCheckUsedAnOldPassword() throws IOException {
-        for (PostgresServer node : lab.nodes()) {
-            assertThat(Files.readAllLines(lab.run().log(node.name())))
-                    .filteredOn(
-                            line ->
-                                    line.contains(
-                                            "password authentication failed for user \"pgbaton_monitor"))
-                    .isEmpty();
-        }
+        assertThat(rejectedMonitorLogins()).isEqualTo(earlierRejections);
     }
 
     @Test
@@ -146,5 +149,15 @@ class PasswordRotationIT {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> assertThat(errorOf(() -> LabAdoption.cli(lab, "status"))).isEmpty());
+    }
+
+    private List<String> rejectedMonitorLogins() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (PostgresServer node : lab.nodes()) {
+            lines.addAll(Files.readAllLines(lab.run().log(node.name())));
+        }
+        return lines.stream()
+                .filter(line -> line.contains("authentication failed for user \"pgbaton_monitor"))
+                .toList();
     }
 }
