@@ -147,7 +147,7 @@ abstract class OperatorBackupTest {
 
         // When: the image's stop signal, without the SIGKILL that ends a grace period. The
         // container's exit can end this command too.
-        catchThrowable(() -> SHOP.run("exec", pod, "--", "sh", "-c", "kill -INT 1"));
+        var _ = catchThrowable(() -> SHOP.run("exec", pod, "--", "sh", "-c", "kill -INT 1"));
 
         // Then
         ResourceCluster.await(
