@@ -8,8 +8,8 @@ packages=(
     patroni python3-etcd pgpool2 pgbackrest
     openjdk-25-jdk-headless ca-certificates ca-certificates-java rpm
 )
-# Needed only for the tests, about 600 MB: repmgr, a browser, kustomize, linters, Ansible and Prometheus.
-test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellcheck pyflakes3 ansible-core ansible-lint openssh-client prometheus prometheus-alertmanager)
+# Needed only for the tests, about 600 MB: repmgr, HAProxy, a browser, kustomize, linters, Ansible and Prometheus.
+test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellcheck pyflakes3 ansible-core ansible-lint openssh-client prometheus prometheus-alertmanager haproxy)
 # Needed only to build packages.
 pack_packages=(python3-pip binutils unzip)
 # Increment this when the way in which the toolbox is built changes.
@@ -41,8 +41,8 @@ ensure_toolbox() {
 # Adds the packages that only tests need to an existing toolbox.
 ensure_test_packages() {
     if [[ -n ${PGBATON_TEST_KUBECONFIG-} ]]; then test_packages+=(kubernetes-client); fi
-    add_packages "repmgr, a browser, Prometheus, kustomize, Ansible and linters for the tests" "${test_packages[*]}" \
-        repmgrd chromium chromedriver kustomize shellcheck pyflakes3 ansible-lint ssh promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
+    add_packages "repmgr, HAProxy, a browser, Prometheus, kustomize, Ansible and linters for the tests" "${test_packages[*]}" \
+        repmgrd chromium chromedriver kustomize shellcheck pyflakes3 ansible-lint ssh haproxy promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
         say "some tests will be skipped because packages are missing; install them: apt-get install ${test_packages[*]}"
 }
 
@@ -167,7 +167,7 @@ add_packages() {
 lacks() {
     local tool
     for tool in "$@"; do
-        [[ -x $toolbox/usr/bin/$tool ]] || return 0
+        [[ -x $toolbox/usr/bin/$tool || -x $toolbox/usr/sbin/$tool ]] || return 0
     done
     return 1
 }

@@ -9,6 +9,8 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @QuarkusTest
 @TestProfile(ApiFixture.Settings.class)
@@ -40,5 +42,18 @@ class ClustersApiTest extends ApiFixture {
         // Then
         list.then().statusCode(200).body("cluster", contains("billing", "orders"));
         standby.then().statusCode(503).body(containsString(INVALID.path()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nodes/pg1/primary, 503",
+        "nodes/pg2/replica?lag=10MB, 503",
+        "nodes/pg2/replica?lag=soon, 400",
+        "nodes/pg2/replica?tag_zone=a, 400",
+        "nodes/pg2/sync, 404",
+        "nodes/pg9/primary, 404"
+    })
+    void shouldPassNoCheckOfAnUnobservedNode(String path, int status) {
+        await().untilAsserted(() -> as(SHARED_TOKEN).get(ORDERS + path).then().statusCode(status));
     }
 }

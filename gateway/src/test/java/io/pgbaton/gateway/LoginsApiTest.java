@@ -38,6 +38,7 @@ class LoginsApiTest extends ApiFixture {
                         ORDERS + "audit",
                         ORDERS + "operations/1",
                         ORDERS + "standbys/pg2",
+                        ORDERS + "nodes/pg2/replica",
                         "/api/v1/clusters/_global/audit",
                         "/api/v1/events?cluster=orders",
                         "/q/metrics",

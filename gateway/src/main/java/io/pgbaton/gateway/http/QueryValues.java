@@ -3,12 +3,35 @@ package io.pgbaton.gateway.http;
 import io.pgbaton.gateway.problem.Problem;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses query parameters. An invalid value throws a {@link Problem} with status 400. */
 final class QueryValues {
 
+    private static final Pattern SIZE =
+            Pattern.compile("([0-9]{1,19}(?:\\.[0-9]{1,9})?) *(?:B|([kMGT])B)?");
+
     private QueryValues() {}
+
+    /** Parses a size with PostgreSQL's units into bytes; empty if none is given. */
+    static OptionalLong lag(@Nullable String text) {
+        if (text == null || text.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        Matcher size = SIZE.matcher(text.strip());
+        if (!size.matches()) {
+            throw new Problem(
+                    400,
+                    "invalid query",
+                    "lag must be a number of bytes, or a size in kB, MB, GB or TB, such as 10MB.");
+        }
+        int power = size.group(2) == null ? 0 : "kMGT".indexOf(size.group(2)) + 1;
+        return OptionalLong.of(
+                Math.round(Math.scalb(Double.parseDouble(size.group(1)), 10 * power)));
+    }
 
     static Instant since(@Nullable String text) {
         try {

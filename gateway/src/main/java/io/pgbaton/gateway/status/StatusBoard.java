@@ -8,6 +8,8 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.events.NodeObserved;
+import io.pgbaton.events.NodeState;
 import io.pgbaton.gateway.store.EtcdMirror;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
@@ -15,6 +17,7 @@ import io.pgbaton.operations.status.StatusReader;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,6 +119,24 @@ public final class StatusBoard {
             }
         }
         return alerts;
+    }
+
+    /** Returns the latest state that each node of a cluster has reported, by node name. */
+    public Map<String, NodeState> nodeStates(String cluster) {
+        Map<String, NodeState> states = new TreeMap<>();
+        List<NodeObserved> oldestFirst =
+                monitors.ask(monitorAddresses()).values().stream()
+                        .flatMap(report -> report.nodes().stream())
+                        .filter(seen -> seen.cluster().equals(cluster))
+                        .sorted(Comparator.comparing(NodeObserved::at))
+                        .toList();
+        for (NodeObserved seen : oldestFirst) {
+            NodeState state = seen.state();
+            if (state != null) {
+                states.put(seen.node(), state);
+            }
+        }
+        return states;
     }
 
     private ClusterStatus readOrUnknown(String cluster) {
