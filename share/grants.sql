@@ -10,7 +10,8 @@ alter role ${control} replication;
 alter role ${replication} replication;
 
 -- Server-wide and per-database settings (event triggers, statement logging, timeouts) would interfere with
--- pgbaton's sessions or fill the server log. Settings of the role take precedence over them.
+-- pgbaton's sessions or fill the server log. Settings of the role take precedence over them. Settings that this
+-- PostgreSQL version does not have are skipped.
 do $$
 declare
   who text;
@@ -18,12 +19,13 @@ declare
 begin
   foreach who in array array['${control}', '${monitor}', '${replication}'] loop
     for what in
-      select * from (values ('event_triggers', 'off'), ('log_statement', 'none'), ('log_duration', 'off'),
+      select name, value from (values ('event_triggers', 'off'), ('log_statement', 'none'), ('log_duration', 'off'),
           ('log_min_duration_statement', '-1'), ('log_min_duration_sample', '-1'),
           ('log_transaction_sample_rate', '0'), ('log_temp_files', '-1'),
           ('default_transaction_isolation', 'read committed'), ('statement_timeout', '0'),
           ('transaction_timeout', '0'), ('lock_timeout', '0'), ('idle_session_timeout', '0'),
-          ('idle_in_transaction_session_timeout', '0')) settings (name, value)
+          ('idle_in_transaction_session_timeout', '0')) wanted (name, value)
+        join pg_settings using (name)
     loop
       execute format('alter role %s set %I to %L', who, what.name, what.value);
     end loop;
@@ -41,8 +43,14 @@ grant alter system on parameter pgbaton.promised, pgbaton.restore_command to ${c
 grant execute on function pg_promote(boolean, integer), pg_reload_conf(), pg_wal_replay_pause(),
   pg_wal_replay_resume(), pg_show_all_file_settings() to ${control};
 grant select on pg_file_settings to ${control};
-grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend, pg_use_reserved_connections
-  to ${control};
+grant pg_read_all_settings, pg_read_all_stats, pg_signal_backend to ${control};
+
+-- To log in when clients have taken all other connections. PostgreSQL 15 reserves connections only for superusers.
+do $$ begin
+  if current_setting('server_version_num')::int >= 160000 then
+    grant pg_use_reserved_connections to ${control};
+  end if;
+end $$;
 
 -- For pgbaton cluster remove, which lets the nodes start without etcd.
 grant alter system on parameter pgbaton.removed to ${control};
@@ -97,6 +105,13 @@ grant execute on function pg_ls_waldir() to ${control};
 -- role can take a base backup, so it can already read all these files.
 grant execute on function pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
   pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) to ${replication};
+
+-- On PostgreSQL 15, pg_rewind does not see the new primary's timeline until that server has completed a checkpoint.
+do $$ begin
+  if current_setting('server_version_num')::int < 160000 then
+    grant pg_checkpoint to ${replication};
+  end if;
+end $$;
 
 create schema if not exists pgbaton authorization ${control};
 create table if not exists pgbaton.epoch (

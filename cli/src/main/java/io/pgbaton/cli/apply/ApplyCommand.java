@@ -359,6 +359,7 @@ public final class ApplyCommand implements Callable<Integer> {
             case AdoptionPlan.Feasible feasible -> {
                 text.append(" would be adopted, without a restart, by these changes:");
                 feasible.changes().forEach(c -> text.append("\n  ").append(c));
+                feasible.warnings().forEach(warning -> text.append("\nwarning: ").append(warning));
             }
             case AdoptionPlan.Refused refused -> {
                 text.append(" would be refused: ").append(refused.reason());

@@ -14,11 +14,17 @@ import java.util.function.UnaryOperator;
  * @param limits the settings that a standby must have at least as high as its primary, by name
  * @param timeline the timeline on which a start would continue: the higher of those of the latest
  *     checkpoint and of the minimum recovery ending location
+ * @param checkpointTimeline the timeline of the latest checkpoint or restartpoint
  * @param applied how far WAL may have reached the data files of a standby: the greater of the
  *     latest checkpoint's location and the minimum recovery ending location
  */
 record ControlFile(
-        String system, String state, Map<String, Integer> limits, int timeline, Lsn applied) {
+        String system,
+        String state,
+        Map<String, Integer> limits,
+        int timeline,
+        int checkpointTimeline,
+        Lsn applied) {
 
     /** Maps the labels in the output of {@code pg_controldata} to the names of the settings. */
     private static final Map<String, String> LIMITS =
@@ -48,6 +54,7 @@ record ControlFile(
                 Math.max(
                         number(lines, "Latest checkpoint's TimeLineID"),
                         number(lines, "Min recovery ending loc's timeline")),
+                number(lines, "Latest checkpoint's TimeLineID"),
                 location(lines, "Latest checkpoint location")
                         .max(location(lines, "Minimum recovery ending location")));
     }
@@ -65,7 +72,16 @@ record ControlFile(
                     String value = configured.apply(name);
                     return value.matches("\\d{1,9}") ? Integer.valueOf(value) : last;
                 });
-        return new ControlFile(system, state, next, timeline, applied);
+        return new ControlFile(system, state, next, timeline, checkpointTimeline, applied);
+    }
+
+    /**
+     * Returns whether a standby was shut down cleanly before its first restartpoint on the timeline
+     * that it had reached. After an unclean shutdown, crash recovery ends with a checkpoint on that
+     * timeline.
+     */
+    boolean stoppedBeforeRestartpointOnTimeline() {
+        return state.equals("shut down in recovery") && checkpointTimeline < timeline;
     }
 
     /**

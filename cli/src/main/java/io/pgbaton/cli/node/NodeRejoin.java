@@ -132,15 +132,17 @@ final class NodeRejoin {
                 left == null
                         ? Optional.empty()
                         : site.saveDivergedCopy(left, lost, options.discard());
-        Optional<Rejoin.How> replaced = old.rewindOrReclone(follow, spec, options.mayReclone(spec));
-        if (replaced.isEmpty()) {
-            tell.accept(noAnswer(primary));
-            return false;
+        Rejoin.How how;
+        switch (old.rewindOrReclone(follow, spec, options.mayReclone(spec))) {
+            case OldPrimaryData.Replaced replaced -> how = replaced.how();
+            case OldPrimaryData.Waiting waiting -> {
+                tell.accept(waiting.reason());
+                return false;
+            }
         }
         if (planner.replanIfUnchanged(follow).isEmpty()) {
             return false;
         }
-        Rejoin.How how = replaced.get();
         List<AutoConf.Setting> settings = new ArrayList<>(settings(plan, follow));
         settings.addAll(limits.reportSettingsToRaise(directory.paths().work()));
         directory.working().moveIntoPlace(settings);
@@ -221,7 +223,7 @@ final class NodeRejoin {
         return true;
     }
 
-    private static String noAnswer(String primary) {
+    static String noAnswer(String primary) {
         return "is waiting: "
                 + primary
                 + " is unreachable, or rejects the replication role (see its server log)";

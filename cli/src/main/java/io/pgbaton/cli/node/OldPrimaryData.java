@@ -23,6 +23,15 @@ import java.util.stream.Stream;
  */
 record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools binaries) {
 
+    /** The result of an attempt to replace the data. */
+    sealed interface Result {}
+
+    /** The data is now a copy of the primary's. */
+    record Replaced(Rejoin.How how) implements Result {}
+
+    /** The data was not replaced, for a reason that is phrased to follow the node's name. */
+    record Waiting(String reason) implements Result {}
+
     /**
      * Counts the WAL and commits that only this node has.
      *
@@ -46,28 +55,32 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
      * base backup.
      *
      * @param mayReclone whether a base backup may replace the data without an operator's approval
-     * @return the method used; empty if the primary does not accept connections, in which case the
-     *     data is not replaced
      */
-    Optional<Rejoin.How> rewindOrReclone(
-            Preparation.BecomeStandby follow, ClusterSpec spec, boolean mayReclone) {
+    Result rewindOrReclone(Preparation.BecomeStandby follow, ClusterSpec spec, boolean mayReclone) {
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         if (!binaries.acceptsReplicationRole(source, spec)) {
-            return Optional.empty();
+            return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
+        RewindTimelines timelines = new RewindTimelines(work, binaries);
         boolean rewindable =
                 !follow.cloneOnly()
                         && Files.exists(work.resolve("PG_VERSION"))
-                        && !Files.exists(rewindFlagFile());
+                        && !Files.exists(rewindFlagFile())
+                        && timelines.targetIsRewindable();
         if (rewindable) {
+            if (!timelines.prepareSource(source, spec)) {
+                return new Waiting(
+                        "is waiting for a checkpoint on %s, which pg_rewind needs on PostgreSQL 15; run CHECKPOINT there, or grant pg_checkpoint to %s"
+                                .formatted(source.name(), spec.credentials().replication().user()));
+            }
             mark();
             if (rewind(source, spec)) {
                 unmark();
-                return Optional.of(Rejoin.How.REWOUND);
+                return new Replaced(Rejoin.How.REWOUND);
             }
         }
         if (!binaries.acceptsReplicationRole(source, spec)) {
-            return Optional.empty();
+            return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
         if (!mayReclone && hasFiles()) {
             throw new CommandException(
@@ -86,7 +99,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
                     "the base backup of " + source.name() + " failed; run the command again");
         }
         unmark();
-        return Optional.of(Rejoin.How.RECLONED);
+        return new Replaced(Rejoin.How.RECLONED);
     }
 
     /**

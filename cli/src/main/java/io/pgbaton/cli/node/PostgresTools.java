@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,18 @@ final class PostgresTools {
 
     /** Returns the source's system identifier, or empty if a replication connection to it fails. */
     Optional<String> systemIdentifier(ClusterSpec.Node source, ClusterSpec spec) {
+        return identifySystem(source, spec, 0);
+    }
+
+    /**
+     * Returns the current timeline of a primary or standby, or empty if a replication connection to
+     * it fails.
+     */
+    Optional<String> timeline(ClusterSpec.Node source, ClusterSpec spec) {
+        return identifySystem(source, spec, 1);
+    }
+
+    private Optional<String> identifySystem(ClusterSpec.Node source, ClusterSpec spec, int column) {
         List<String> words =
                 List.of(
                         program("psql"),
@@ -88,7 +101,9 @@ final class PostgresTools {
                         "--tuples-only",
                         "--command=IDENTIFY_SYSTEM",
                         connection(spec, source) + " dbname=postgres replication=true");
-        return runForOutput(words).map(said -> said.split("\\|", 2)[0].strip());
+        return runForOutput(words)
+                .flatMap(row -> Stream.of(row.split("\\|", -1)).skip(column).findFirst())
+                .map(String::strip);
     }
 
     /**

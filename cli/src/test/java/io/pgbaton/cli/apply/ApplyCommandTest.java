@@ -331,7 +331,8 @@ class ApplyCommandTest {
                         new AdoptionPlan.Feasible(
                                 Samples.rule(1, "pg1", 1, "pg2"),
                                 1,
-                                List.of("pg1: promise epoch 1"));
+                                List.of("pg1: promise epoch 1"),
+                                List.of("no failover slots"));
 
         // When
         int exit = console.run("apply", "-f", file(Samples.YAML), "--dry-run");
@@ -343,6 +344,7 @@ class ApplyCommandTest {
                         """
                         cluster orders would be adopted, without a restart, by these changes:
                           pg1: promise epoch 1
+                        warning: no failover slots
                         """);
         assertThat(console.store.get(Key.spec("orders"))).isEmpty();
     }

@@ -155,7 +155,9 @@ final class ParameterSync {
         if (record.equals(ManagedParameters.NONE)) {
             control.reset(ManagedParameters.SETTING);
         } else {
-            control.execute(statement(ManagedParameters.SETTING, Optional.of(Json.write(record))));
+            control.alterSystem(
+                    ManagedParameters.SETTING,
+                    statement(ManagedParameters.SETTING, Optional.of(Json.write(record))));
         }
     }
 

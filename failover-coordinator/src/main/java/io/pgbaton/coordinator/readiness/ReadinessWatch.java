@@ -246,7 +246,7 @@ public final class ReadinessWatch {
 
     private static String remedy(NodeException e) {
         return TOO_MANY.equals(e.sqlState())
-                ? "; if max_connections is reached, new clients are rejected too: terminate idle sessions (pg_stat_activity) or raise the limit, and set reserved_connections = 1"
+                ? "; if max_connections is reached, new clients are rejected too: terminate idle sessions (pg_stat_activity) or raise the limit, and set reserved_connections = 1 (PostgreSQL 16 or later)"
                 : "";
     }
 }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * step can be repeated; no decision depends on the adoption until the topology is written.
  */
 public final class Adoption {
+
+    private static final Logger LOG = Logger.getLogger(Adoption.class);
 
     /**
      * The timeout for surveying nodes to which this process has never connected. It is generous, so
@@ -72,6 +75,7 @@ public final class Adoption {
             case AdoptionPlan.Refused(String reason, Map<String, String> nodes) ->
                     new Outcome.Refused(Veto.NOT_ADOPTABLE, nodes);
             case AdoptionPlan.Feasible feasible -> {
+                feasible.warnings().forEach(LOG::warn);
                 Outcome outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);
                 for (int tried = 1; outcome instanceof Outcome.Refused && tried < TRIES; tried++) {
                     outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);

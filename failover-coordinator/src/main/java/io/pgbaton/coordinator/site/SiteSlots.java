@@ -80,9 +80,10 @@ final class SiteSlots {
      */
     static boolean needsRemovedWal(Session standby, Session primary) throws NodeException {
         String wanted = standby.query(WAITS_AT, NodePoller.PATIENCE).single();
+        // Before PostgreSQL 17, pg_walfile_name assigns a segment's first byte to the previous one.
         return wanted != null
                 && primary.query(
-                                "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
+                                "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s::pg_lsn + 1), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
                                         .formatted(Sql.literal(wanted)),
                                 NodePoller.PATIENCE)
                         .isTrue();

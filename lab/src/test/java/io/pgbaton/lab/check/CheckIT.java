@@ -56,7 +56,7 @@ class CheckIT {
             assertThat(ClusterSpecReader.read(Files.readString(file), "written").nodes())
                     .extracting(ClusterSpec.Node::host)
                     .containsExactly("10.77.0.1", "10.77.0.2", "10.77.0.3", "10.77.0.4");
-            assertThat(checked.err().contains("Upgrade first")).isEqualTo(major < 17);
+            assertThat(checked.err().contains("Upgrade first")).isEqualTo(major < 15);
         }
     }
 

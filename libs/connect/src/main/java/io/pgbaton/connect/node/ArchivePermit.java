@@ -52,7 +52,10 @@ public record ArchivePermit(Session session, Duration step) {
 
     /** Writes the permit to the primary's configuration. The session must hold the lock. */
     public void write(String permit) throws NodeException {
-        session.query("alter system set " + SETTING + " = " + Sql.literal(permit), step);
+        AlterSystem.run(
+                sql -> session.query(sql, step),
+                SETTING,
+                "alter system set " + SETTING + " = " + Sql.literal(permit));
         // Wake the archiver, which has failed without the permit and would sleep for up to a
         // minute.
         session.query("select pg_switch_wal()", step);

@@ -274,7 +274,7 @@ public final class ControlSession implements AutoCloseable {
 
     /** Runs {@code ALTER SYSTEM SET}. The value takes effect only after {@link #reload}. */
     public void set(String setting, String value) throws NodeException {
-        execute("alter system set " + setting + " = " + Sql.literal(value));
+        alterSystem(setting, "alter system set " + setting + " = " + Sql.literal(value));
     }
 
     /**
@@ -291,7 +291,12 @@ public final class ControlSession implements AutoCloseable {
 
     /** Runs {@code ALTER SYSTEM RESET} for a setting. */
     public void reset(String setting) throws NodeException {
-        execute("alter system reset " + setting);
+        alterSystem(setting, "alter system reset " + setting);
+    }
+
+    /** Runs an {@code ALTER SYSTEM} statement that the caller has built for a setting. */
+    public void alterSystem(String setting, String statement) throws NodeException {
+        AlterSystem.run(this::execute, setting, statement);
     }
 
     /**

@@ -12,8 +12,10 @@ public sealed interface AdoptionPlan {
      *
      * @param rule the quorum rule of the epoch that the adoption begins
      * @param changes one line for each change, in the order in which the changes would be made
+     * @param warnings the limitations of the cluster's PostgreSQL version
      */
-    record Feasible(QuorumRule rule, int timeline, List<String> changes) implements AdoptionPlan {}
+    record Feasible(QuorumRule rule, int timeline, List<String> changes, List<String> warnings)
+            implements AdoptionPlan {}
 
     /**
      * The cluster cannot be adopted, and nothing is changed.

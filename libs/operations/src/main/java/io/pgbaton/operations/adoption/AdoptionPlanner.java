@@ -17,14 +17,11 @@ import java.util.TreeSet;
 
 /**
  * Decides whether a cluster can be adopted (docs/failover.md, "Adoption"). Adoption requires
- * exactly one writable node from which all others stream, a single system identifier, PostgreSQL
- * 17.5 or later, pgbaton's grants, and no node with a promise to a later epoch. Any other cluster
- * is refused, with the reasons. Performs no I/O.
+ * exactly one writable node from which all others stream, a single system identifier, a supported
+ * PostgreSQL release, pgbaton's grants, and no node with a promise to a later epoch. Any other
+ * cluster is refused, with the reasons. Performs no I/O.
  */
 public final class AdoptionPlanner {
-
-    /** The first server version on which {@code ALTER SYSTEM} can set a custom parameter [T4]. */
-    static final int OLDEST_VERSION = 170000;
 
     private AdoptionPlanner() {}
 
@@ -145,10 +142,12 @@ public final class AdoptionPlanner {
     }
 
     private static Optional<String> objection(NodeFacts f) {
-        if (f.serverVersion() < OLDEST_VERSION) {
+        if (!new ServerVersion(f.serverVersion()).isSupportedMajor()) {
             return Optional.of(
-                    "runs PostgreSQL %s; 17.5 or later is required"
-                            .formatted(new ServerVersion(f.serverVersion())));
+                    "runs PostgreSQL %s; %d or later is required"
+                            .formatted(
+                                    new ServerVersion(f.serverVersion()),
+                                    ServerVersion.OLDEST_MAJOR));
         }
         if (!f.schemaReady()) {
             return Optional.of("schema pgbaton is missing; run grants.sql (docs/privileges.md)");
@@ -210,6 +209,10 @@ public final class AdoptionPlanner {
                         + epoch
                         + " and wait until every standby has flushed it");
         changes.add("etcd: topology {epoch " + epoch + ", primary " + primary.node() + "}");
-        return new AdoptionPlan.Feasible(rule, primary.timeline(), changes);
+        return new AdoptionPlan.Feasible(
+                rule,
+                primary.timeline(),
+                changes,
+                new ServerVersion(primary.serverVersion()).limitations());
     }
 }

@@ -23,6 +23,11 @@ public final class Grants {
 
     private static final String SCRIPT = "/io/pgbaton/share/grants.sql";
     private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
+
+    /** Matches a block that runs one grant only on some versions of PostgreSQL. */
+    private static final Pattern CONDITIONAL =
+            Pattern.compile("if (?<condition>.+) then\\s+(?<grant>grant [^;]+);\\s+end if;");
+
     private static final Pattern BODY = Pattern.compile("(?s)\\$\\$.*?\\$\\$");
 
     /**
@@ -100,7 +105,8 @@ public final class Grants {
      *
      * @param statement the SQL that grants the privilege; a superuser runs it on the primary, in
      *     database postgres
-     * @param check an SQL expression that is true if the role has the privilege
+     * @param check an SQL expression that is true if the role has the privilege, or does not need
+     *     it on that server's version
      */
     public record Grant(String statement, String check) {}
 
@@ -157,6 +163,22 @@ public final class Grants {
     }
 
     private static List<Grant> all(ClusterSpec.Credentials credentials) {
+        List<Grant> all = new ArrayList<>();
+        statements().forEach(statement -> all.addAll(parse(statement, credentials)));
+        Matcher block = CONDITIONAL.matcher(script());
+        while (block.find()) {
+            for (Grant grant : parse(block.group("grant"), credentials)) {
+                all.add(
+                        new Grant(
+                                grant.statement(),
+                                "(not (%s) or %s)"
+                                        .formatted(block.group("condition"), grant.check())));
+            }
+        }
+        return all;
+    }
+
+    private static List<Grant> parse(String statement, ClusterSpec.Credentials credentials) {
         UnaryOperator<String> name =
                 placeholder ->
                         switch (placeholder) {
@@ -166,17 +188,16 @@ public final class Grants {
                             default -> placeholder;
                         };
         List<Grant> all = new ArrayList<>();
-        for (String statement : statements()) {
-            for (Form form : Form.values()) {
-                Matcher matcher = form.pattern.matcher(statement);
-                if (matcher.matches()) {
-                    String role = name.apply(matcher.group("role"));
-                    String on = group(matcher, "on");
-                    for (String what : COMMA.split(matcher.group("what"))) {
-                        all.add(grant(form, what, on == null ? "" : on, role));
-                    }
-                    break;
+
+        for (Form form : Form.values()) {
+            Matcher matcher = form.pattern.matcher(statement);
+            if (matcher.matches()) {
+                String role = name.apply(matcher.group("role"));
+                String on = group(matcher, "on");
+                for (String what : COMMA.split(matcher.group("what"))) {
+                    all.add(grant(form, what, on == null ? "" : on, role));
                 }
+                break;
             }
         }
         return all;

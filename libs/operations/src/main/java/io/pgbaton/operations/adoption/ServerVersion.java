@@ -1,5 +1,7 @@
 package io.pgbaton.operations.adoption;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,11 +22,41 @@ public record ServerVersion(int number) {
     private static final int MAJOR = 10_000;
 
     /**
+     * The first major version on which a role other than a superuser can run {@code ALTER SYSTEM}.
+     */
+    public static final int OLDEST_MAJOR = 15;
+
+    public int major() {
+        return number / MAJOR;
+    }
+
+    /** Returns whether pgbaton can manage this major version. */
+    public boolean isSupportedMajor() {
+        return major() >= OLDEST_MAJOR;
+    }
+
+    /** Returns a warning for each high-availability feature that this major version lacks. */
+    public List<String> limitations() {
+        List<String> warnings = new ArrayList<>();
+        if (major() < 17) {
+            warnings.add(
+                    "PostgreSQL %d has no failover slots: logical replication slots are lost in a failover or switchover (docs/versions.md)"
+                            .formatted(major()));
+        }
+        if (major() < 16) {
+            warnings.add(
+                    "PostgreSQL %d cannot reserve a connection for pgbaton: a standby that has reached max_connections can block a failover, so limit the clients' connections (docs/versions.md)"
+                            .formatted(major()));
+        }
+        return warnings;
+    }
+
+    /**
      * Returns the release to update to, if this release can acknowledge a commit without a
      * synchronous standby just after startup.
      */
     public Optional<ServerVersion> synchronousCommitFix() {
-        int major = number / MAJOR;
+        int major = major();
         int fixed = SYNCHRONOUS_COMMIT_FIXED.getOrDefault(major, 0);
         return number % MAJOR < fixed
                 ? Optional.of(new ServerVersion(major * MAJOR + fixed))
@@ -45,6 +77,6 @@ public record ServerVersion(int number) {
 
     @Override
     public String toString() {
-        return number / MAJOR + "." + number % MAJOR;
+        return major() + "." + number % MAJOR;
     }
 }

@@ -3,6 +3,7 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.store.Json;
+import io.pgbaton.operations.adoption.ServerVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  *     one sentence each
  */
 public record Draft(@Nullable String text, List<String> next) {
-
-    /** The oldest major version of PostgreSQL that pgbaton manages. */
-    private static final int OLDEST = 17;
 
     private static final String FILE =
             """
@@ -98,25 +96,39 @@ public record Draft(@Nullable String text, List<String> next) {
                         .mapToInt(server -> server.sight().major())
                         .min()
                         .orElseThrow();
-        if (oldest < OLDEST) {
+        if (oldest < ServerVersion.OLDEST_MAJOR) {
             next.add(
                     "Upgrade first: pgbaton manages PostgreSQL %d or later, but this cluster runs %d."
-                            .formatted(OLDEST, oldest));
-        } else if (lead.scope() == null
-                && lineup.servers().stream()
-                        .anyMatch(
-                                server ->
-                                        server.sight()
-                                                .fitness()
-                                                .settings()
-                                                .version()
-                                                .synchronousCommitFix()
-                                                .isPresent())) {
-            next.add("Update first: pgbaton does not adopt PostgreSQL 17.0 to 17.4.");
+                            .formatted(ServerVersion.OLDEST_MAJOR, oldest));
+        } else if (lead.scope() == null) {
+            lineup.servers().stream()
+                    .flatMap(
+                            server ->
+                                    server
+                                            .sight()
+                                            .fitness()
+                                            .settings()
+                                            .version()
+                                            .synchronousCommitFix()
+                                            .stream())
+                    .findFirst()
+                    .ifPresent(
+                            fix ->
+                                    next.add(
+                                            "Update first: pgbaton needs PostgreSQL %s or a later minor release."
+                                                    .formatted(fix)));
         }
         if (lead.scope() != null) {
             next.add("Create the monitor role, and add your pools: see docs/patroni.md.");
         } else {
+            lineup.servers()
+                    .getFirst()
+                    .sight()
+                    .fitness()
+                    .settings()
+                    .version()
+                    .limitations()
+                    .forEach(limitation -> next.add("Note that " + limitation + "."));
             if (lead.name() != null) {
                 next.add(
                         "Only one failover manager may manage a cluster, and %s currently manages this one."

@@ -47,6 +47,9 @@ final class SlotDifferences {
      */
     private static Optional<String> cause(
             NodeProfile standby, NodeProfile.Slot slot, Optional<NodeProfile.Slot> copy) {
+        if (standby.setting("sync_replication_slots").isEmpty()) {
+            return causeWithoutFailoverSlots(standby, copy);
+        }
         if (!slot.failover()) {
             return Optional.of(
                     "it was not created with failover = true; create it again with that option (Debezium: slot.failover=true), or run ALTER SUBSCRIPTION ... SET (failover = true) on its subscriber");
@@ -81,5 +84,16 @@ final class SlotDifferences {
                 ? Optional.of(
                         "its copy is not usable until the consumer has confirmed newer changes; let the consumer run")
                 : Optional.empty();
+    }
+
+    /** Before PostgreSQL 17, only the extension pg_failover_slots copies slots to standbys. */
+    private static Optional<String> causeWithoutFailoverSlots(
+            NodeProfile standby, Optional<NodeProfile.Slot> copy) {
+        return Optional.of(
+                copy.isPresent()
+                                && standby.setting("shared_preload_libraries")
+                                        .contains("pg_failover_slots")
+                        ? "pgbaton cannot verify the copy that pg_failover_slots maintains; test that it works"
+                        : "failover slots need PostgreSQL 17 or later; upgrade, or plan to create the slot again and resynchronize its consumer");
     }
 }

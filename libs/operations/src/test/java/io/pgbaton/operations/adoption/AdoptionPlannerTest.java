@@ -46,7 +46,8 @@ class AdoptionPlannerTest {
                                                 + " receiver reconnects, no restart)",
                                         "pg1: synchronous_standby_names = ANY 1 (\"pg2\", \"pg3\")",
                                         "pg1: write the marker of epoch 1 and wait until every standby has flushed it",
-                                        "etcd: topology {epoch 1, primary pg1}")));
+                                        "etcd: topology {epoch 1, primary pg1}"),
+                                List.of()));
     }
 
     @Test

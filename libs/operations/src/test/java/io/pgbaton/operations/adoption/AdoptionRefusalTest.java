@@ -167,13 +167,13 @@ class AdoptionRefusalTest {
     @ValueSource(strings = {"pg1", "pg3"})
     void shouldRefuseAnOlderServer(String node) {
         // Given
-        survey.change(node, f -> f.version(160014));
+        survey.change(node, f -> f.version(140023));
 
         // When
         AdoptionPlan plan = survey.plan(1);
 
         // Then
-        assertRefused(plan, node, "runs PostgreSQL 16.14; 17.5 or later is required");
+        assertRefused(plan, node, "runs PostgreSQL 14.23; 15 or later is required");
     }
 
     @Test

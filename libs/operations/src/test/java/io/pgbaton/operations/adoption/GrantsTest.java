@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -101,5 +103,17 @@ class GrantsTest {
                                 "coalesce((select has_table_privilege(r.oid,"
                                         + " to_regclass('pgbaton.heartbeat'), 'insert') from"
                                         + " pg_roles r where r.rolname = 'Mon-1'), false)"));
+    }
+
+    @Test
+    void shouldRequireAGrantOnlyOnTheVersionsThatNeedIt() {
+        Map<String, String> checks =
+                Grants.of(ROLES).stream()
+                        .collect(Collectors.toMap(Grants.Grant::statement, Grants.Grant::check));
+
+        assertThat(checks.get("grant pg_use_reserved_connections to ctl"))
+                .startsWith("(not (current_setting('server_version_num')::int >= 160000) or ");
+        assertThat(checks.get("grant pg_checkpoint to repl"))
+                .startsWith("(not (current_setting('server_version_num')::int < 160000) or ");
     }
 }

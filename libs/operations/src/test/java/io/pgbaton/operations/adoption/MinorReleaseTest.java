@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -11,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the adoption of PostgreSQL 17.0 to 17.4, which can acknowledge a commit without a standby.
- */
+/** Tests the adoption of minor releases that can acknowledge a commit without a standby. */
 class MinorReleaseTest {
 
     private final SurveyOfThree survey = new SurveyOfThree();
@@ -65,5 +64,29 @@ class MinorReleaseTest {
         // Then
         assertThat(AdoptionPlanner.plan(survey.spec(1), nodes, Map.of(), new Epoch(5)))
                 .isInstanceOf(AdoptionPlan.Feasible.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150012, 15.13", "160008, 16.9"})
+    void shouldRefuseEarlyReleasesOfOlderVersions(int version, String fixed) {
+        survey.change("pg1", f -> f.version(version));
+
+        assertThat(survey.plan(1))
+                .isInstanceOfSatisfying(
+                        AdoptionPlan.Refused.class,
+                        refused ->
+                                assertThat(refused.nodes().get("pg1"))
+                                        .contains(fixed + " or later"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150013, 2", "160009, 1", "170005, 0"})
+    void shouldAdoptEachSupportedVersionWithItsWarnings(int version, int warnings) {
+        List.of("pg1", "pg2", "pg3").forEach(node -> survey.change(node, f -> f.version(version)));
+
+        assertThat(survey.plan(1))
+                .isInstanceOfSatisfying(
+                        AdoptionPlan.Feasible.class,
+                        feasible -> assertThat(feasible.warnings()).hasSize(warnings));
     }
 }

@@ -77,4 +77,14 @@ class SlotDifferencesTest {
     private static NodeProfile.Slot logical(boolean failover, boolean synced, boolean temporary) {
         return new NodeProfile.Slot("cdc", "pgoutput", false, temporary, failover, synced, false);
     }
+
+    @Test
+    void shouldNotRecommendFailoverSlotsToAVersionWithoutThem() {
+        nodes.set("sync_replication_slots", "", "");
+        nodes.primary.slots.add(logical(false, false, false));
+
+        assertThat(nodes.text())
+                .contains("slot cdc would be lost", "need PostgreSQL 17")
+                .doesNotContain("failover = true");
+    }
 }
