@@ -83,7 +83,12 @@ final class StartCommand extends ClusterCommand {
                 store.get(Key.rehearsal(cluster)).map(Versioned::value).orElse(null);
         if (dryRun || !survey.hasNoBlockers()) {
             if (top().json()) {
-                top().printJson(new Outlook(survey.version(), survey.findings(), rehearsal));
+                top().printJson(
+                                new Outlook(
+                                        survey.version(),
+                                        survey.findings(),
+                                        rehearsal,
+                                        MajorUpgrade.allowsSwitchback(survey.major())));
             } else {
                 print(cluster, survey);
                 top().out().println(told(rehearsal));
@@ -91,6 +96,7 @@ final class StartCommand extends ClusterCommand {
             return survey.hasNoBlockers() ? 0 : 1;
         }
         if (!top().json()) {
+            top().out().println(MajorUpgrade.describeRollback(survey.major()));
             top().out().println(told(rehearsal));
         }
         String next =
@@ -121,9 +127,13 @@ final class StartCommand extends ClusterCommand {
      * The results of the pre-flight checks, as printed with {@code --json}.
      *
      * @param rehearsal the latest rehearsal; null if there was none
+     * @param switchback whether the upgrade can be rolled back after its switchover
      */
     record Outlook(
-            String version, List<UpgradeFinding> findings, @Nullable UpgradeRehearsal rehearsal) {}
+            String version,
+            List<UpgradeFinding> findings,
+            @Nullable UpgradeRehearsal rehearsal,
+            boolean switchback) {}
 
     private String told(@Nullable UpgradeRehearsal rehearsal) {
         String how = "pgbaton major-upgrade rehearse --to " + to;
@@ -142,6 +152,7 @@ final class StartCommand extends ClusterCommand {
 
     private void print(String cluster, UpgradeSurvey survey) {
         top().out().printf("cluster %s: from PostgreSQL %s to %d%n", cluster, survey.version(), to);
+        top().out().println(MajorUpgrade.describeRollback(survey.major()));
         print("blockers:", survey.findings().stream().filter(UpgradeFinding::refuses).toList());
         print("notes:", survey.findings().stream().filter(f -> !f.refuses()).toList());
         top().out()

@@ -12,6 +12,8 @@ import io.pgbaton.cluster.store.StoredSpec;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StepCommandTest {
 
@@ -92,5 +94,28 @@ class StepCommandTest {
 
     private MajorUpgrade order() {
         return console.store.get(Key.majorUpgrade("orders")).orElseThrow().value();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"switchback", "cancel"})
+    void shouldRefuseToReturnToPostgres15(String step) {
+        put(
+                MajorUpgrade.request(
+                                "u1",
+                                "ann",
+                                CommandConsole.NOW,
+                                15,
+                                18,
+                                Samples.YAML,
+                                "pg3-18",
+                                "pg2")
+                        .withSidesSwitched(Samples.YAML, Lsn.ZERO, "switched"));
+
+        int exit = console.run("major-upgrade", step);
+
+        assertThat(exit).isEqualTo(1);
+        assertThat(console.err())
+                .contains("no switchback to PostgreSQL 15", "major-upgrade finish");
+        assertThat(order().state()).isEqualTo(State.EXCHANGED);
     }
 }

@@ -166,7 +166,13 @@ public final class MajorUpgrades {
             case BUILDING -> build(order, other);
             case EXCHANGED -> {
                 watch.alertIfBuildStuck(order, List.of());
-                startTask(order, "turn", () -> reverseReplication(seen, other));
+                startTask(
+                        order,
+                        "turn",
+                        () ->
+                                MajorUpgrade.allowsSwitchback(seen.from())
+                                        ? reverseReplication(seen, other)
+                                        : endReplication(seen));
             }
             case ASKED -> {
                 // Wait for the background task: it could put the inactive side back into
@@ -240,6 +246,7 @@ public final class MajorUpgrades {
             side.replication().requireCapacity();
             serving.replication().dropCopySlot();
             side.maintenance().truncateControlTables();
+            side.maintenance().updateRoles(order.from(), other.credentials());
             side.replication().dropPublicationAndSlots(SideReplication.FORTH);
             if (!order.id().equals(sorted)) {
                 side.maintenance().reindexForCollations(serving);
@@ -280,6 +287,20 @@ public final class MajorUpgrades {
             serving.comparison().discardRowResults();
             return order.withState(State.FOLLOWING, order.answer());
         }
+    }
+
+    /**
+     * Ends the replication after a one-way switchover, so that the new primary retains no WAL for
+     * the old side. The old side stays fenced, and need not be reachable.
+     */
+    private MajorUpgrade endReplication(MajorUpgrade order) throws NodeException {
+        try (SideDatabases serving = open(context.spec(), order.publisher())) {
+            serving.replication().dropSubscriptions(SideReplication.FORTH);
+            serving.replication().dropPublicationAndSlots(SideReplication.BACK);
+        }
+        return order.withState(
+                State.LOST,
+                "this upgrade is one-way; to delete the old data, run pgbaton major-upgrade finish");
     }
 
     /**

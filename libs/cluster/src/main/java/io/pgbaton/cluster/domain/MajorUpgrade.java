@@ -124,6 +124,25 @@ public record MajorUpgrade(
         return state == State.OVER;
     }
 
+    /**
+     * Returns whether an upgrade from a major version can be rolled back after its switchover.
+     * Before version 16, logical decoding cannot distinguish replicated changes from local ones.
+     */
+    public static boolean allowsSwitchback(int from) {
+        return from >= 16;
+    }
+
+    /**
+     * Returns a sentence that states whether an upgrade from a major version can be rolled back.
+     */
+    public static String describeRollback(int from) {
+        return allowsSwitchback(from)
+                ? "switchback to PostgreSQL %d is possible until you finish the upgrade"
+                        .formatted(from)
+                : "this upgrade is one-way: after the switchover there is no switchback to PostgreSQL %d"
+                        .formatted(from);
+    }
+
     /** Returns the major version of the inactive side. */
     public int inactiveVersion() {
         return moved ? from : to;
@@ -291,13 +310,22 @@ public record MajorUpgrade(
                                     inactiveVersion(),
                                     moved
                                             ? "run pgbaton major-upgrade switchback to return to the old version, or finish to remove it"
-                                            : "run pgbaton major-upgrade switchover to activate the new version",
+                                            : "run pgbaton major-upgrade switchover to activate the new version"
+                                                    + (allowsSwitchback(from)
+                                                            ? ""
+                                                            : ", which cannot be undone"),
                                     last);
             case ASKED ->
                     "a switch to PostgreSQL %d has been requested".formatted(inactiveVersion());
             case EXCHANGED ->
-                    "PostgreSQL %d is active, and %d is being set up to replicate from it%s"
-                            .formatted(activeVersion(), inactiveVersion(), last);
+                    "PostgreSQL %d is active, and %d is being %s%s"
+                            .formatted(
+                                    activeVersion(),
+                                    inactiveVersion(),
+                                    allowsSwitchback(from)
+                                            ? "set up to replicate from it"
+                                            : "disconnected",
+                                    last);
             case LOST ->
                     "PostgreSQL %d is active, and the other version can no longer take over%s"
                             .formatted(activeVersion(), last);

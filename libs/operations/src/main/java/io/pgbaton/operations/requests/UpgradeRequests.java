@@ -181,6 +181,9 @@ public final class UpgradeRequests {
                                                 orders.cluster(),
                                                 back ? order.from() : order.to()));
                     }
+                    if (back && !MajorUpgrade.allowsSwitchback(order.from())) {
+                        throw oneWay(order);
+                    }
                     if (order.state() != State.FOLLOWING) {
                         throw new RequestFailedException(
                                 "the inactive side cannot take over yet; see: pgbaton major-upgrade status");
@@ -201,6 +204,9 @@ public final class UpgradeRequests {
                         moved ? OperationType.UPGRADE_FINISH : OperationType.UPGRADE_CANCEL, by),
                 by,
                 order -> {
+                    if (order.moved() && !moved && !MajorUpgrade.allowsSwitchback(order.from())) {
+                        throw oneWay(order);
+                    }
                     if (order.moved() != moved) {
                         throw new RequestFailedException(
                                 moved
@@ -229,6 +235,12 @@ public final class UpgradeRequests {
             }
         }
         return newest().orElseThrow(this::none);
+    }
+
+    private static RequestFailedException oneWay(MajorUpgrade order) {
+        return new RequestFailedException(
+                MajorUpgrade.describeRollback(order.from())
+                        + "; complete it with: pgbaton major-upgrade finish");
     }
 
     private RequestFailedException none() {

@@ -139,7 +139,7 @@ public final class SchemaRehearsal {
             throw IsolatedServerConfig.unwritten(made, e);
         }
         new IsolatedServerConfig(made).configure(MEGABYTES, needs);
-        progress.accept("publishing the schema on the new version, as needed for a switchback");
+        progress.accept("publishing the schema on the new version");
         ServerPrograms next = ServerPrograms.ofVersion(Integer.toString(to));
         try (CopyServer server = CopyServer.start(made, next, false)) {
             server.awaitReadyAndQuery(superuser, "select 1");

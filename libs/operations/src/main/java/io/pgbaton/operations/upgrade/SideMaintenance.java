@@ -1,5 +1,6 @@
 package io.pgbaton.operations.upgrade;
 
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
@@ -77,5 +78,19 @@ public final class SideMaintenance {
     /** Truncates pgbaton's own marker and heartbeat tables, whose rows came with the copy. */
     public void truncateControlTables() throws NodeException {
         side.ask(ControlSession.DATABASE, "truncate pgbaton.epoch, pgbaton.heartbeat");
+    }
+
+    /** Gives pgbaton's roles the privileges and settings that the previous major version lacked. */
+    public void updateRoles(int from, ClusterSpec.Credentials roles) throws NodeException {
+        if (from < 17) {
+            side.ask(
+                    ControlSession.DATABASE,
+                    "select pgbaton_upgrade.update_roles"
+                            + Sql.literals(
+                                    List.of(
+                                            roles.control().user(),
+                                            roles.monitor().user(),
+                                            roles.replication().user())));
+        }
     }
 }

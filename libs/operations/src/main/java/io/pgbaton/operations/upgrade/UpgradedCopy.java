@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -122,8 +123,8 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
         boolean checksums =
                 !require(Program.run(List.of(from.path("pg_controldata"), "--pgdata=" + copy)))
                         .matches("(?s).*Data page checksum version:\\s+0\\b.*");
-        require(
-                Program.run(
+        List<String> initdb =
+                new ArrayList<>(
                         List.of(
                                 next.path("initdb"),
                                 "--pgdata=" + newDataDirectory,
@@ -131,9 +132,15 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
                                 "--encoding=UTF8",
                                 "--locale=C",
                                 "--wal-segsize=" + (from.segmentSize(copy) >> 20),
-                                checksums ? "--data-checksums" : "--no-data-checksums",
                                 "--auth=trust",
-                                "--no-sync")));
+                                "--no-sync"));
+        if (checksums) {
+            initdb.add("--data-checksums");
+        } else if (to >= 18) {
+            // Earlier versions have no checksums by default, and lack this option.
+            initdb.add("--no-data-checksums");
+        }
+        require(Program.run(initdb));
         for (Path data : List.of(copy, newDataDirectory)) {
             IsolatedServerConfig.write(
                     data.resolve("postgresql.auto.conf"),

@@ -219,6 +219,15 @@ begin
   end loop;
 end $$;
 
+-- Removes the privilege MAINTAIN from an ACL if the other side, whose catalog columns are given, is older than version 17.
+create or replace function pgbaton_upgrade.comparable(attribute text, value text, known text[]) returns text
+  language sql immutable set search_path = pg_catalog, pg_temp
+  as $$
+    select case when attribute in ('relacl', 'defaclacl') and 'pg_database.dathasloginevt' <> all (known)
+                then ltrim(regexp_replace(',' || value, ',([^,"]|"[^"]*")+ MAINTAIN [tf]', '', 'g'), ',')
+                else value end
+  $$;
+
 -- Returns the objects that differ from the baseline, each with a hash of its current state. Only catalog columns that both
 -- versions have are hashed, so a change that was made on both sides has the same hash on both.
 create or replace function pgbaton_upgrade.changes(known text[]) returns table (name text, sum text)
@@ -232,7 +241,8 @@ create or replace function pgbaton_upgrade.changes(known text[]) returns table (
       select r.name, r.whole, r.sum from pgbaton_upgrade.remembered r join pgbaton_upgrade.gone() using (catalog, key)
     ), changed as (
       select p.name, p.whole,
-             (select string_agg(concat(s.key, ' ', s.value), ' ' order by s.key) from jsonb_each_text(p.state) s
+             (select string_agg(concat(s.key, ' ', pgbaton_upgrade.comparable(s.key, s.value, known)), ' ' order by s.key)
+                from jsonb_each_text(p.state) s
                where p.catalog || '.' || s.key = any(known)) as text
         from present p where not exists (select from before b where b.name = p.name and b.sum = p.sum)
       union all

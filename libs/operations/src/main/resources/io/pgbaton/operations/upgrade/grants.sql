@@ -190,3 +190,23 @@ create or replace function pgbaton_upgrade.let_in() returns table (who text)
       from pg_hba_file_rules
      where type like 'host%' and database <> '{replication}' and auth_method <> 'reject' and error is null
   $$;
+
+-- Does on the new version what the cluster's grants.sql had to skip on the old one. It changes only roles that have that
+-- script's settings, and does not override a setting that a role already has.
+create or replace function pgbaton_upgrade.update_roles(variadic roles name[]) returns void
+  language plpgsql security definer set search_path = pg_catalog, pg_temp
+  as $$
+declare
+  missing record;
+begin
+  grant pg_use_reserved_connections to ${control};
+  for missing in
+    select rolname, name, value
+      from pg_roles, (values ('event_triggers', 'off'), ('transaction_timeout', '0')) wanted (name, value)
+      join pg_settings using (name)
+     where rolname = any (roles) and rolconfig @> '{log_statement=none, log_transaction_sample_rate=0, log_temp_files=-1}'
+       and name not in (select option_name from pg_options_to_table(rolconfig))
+  loop
+    execute format('alter role %I set %I to %L', missing.rolname, missing.name, missing.value);
+  end loop;
+end $$;
