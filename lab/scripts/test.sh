@@ -20,8 +20,7 @@ minutes=${PGBATON_TEST_MINUTES:-75}
 ensure_toolbox
 ensure_test_packages
 ensure_s3_server
-ensure_postgres_14
-ensure_postgres_18
+ensure_other_postgres
 ensure_pipeline_tools
 ensure_helm
 # Install these now, because nothing may be installed while labs are running. If this fails, packaging reports it later.

@@ -55,20 +55,19 @@ ensure_s3_server() {
     fi
 }
 
-ensure_postgres_18() {
-    from_conda postgresql/18 'postgresql=18' postgres || say "PostgreSQL 18 will not be available in the lab"
+# Installs the other major versions that the tests use. Only "pgbaton check" supports 14.
+ensure_other_postgres() {
+    local version
+    for version in 14 15 16 18; do
+        from_conda "postgresql/$version" "postgresql=$version" postgres || say "the tests that need PostgreSQL $version will be skipped"
+    done
 }
 
-# Installs PostgreSQL 18 for a lab that requires it, or exits before anything is built.
-require_postgres_18() {
-    from_conda postgresql/18 'postgresql=18' postgres ||
-        die "this needs PostgreSQL 18, which Debian 13 does not include and which could not be installed." \
+# require_postgres VERSION: installs a major version for a lab that requires it, or exits before anything is built.
+require_postgres() {
+    from_conda "postgresql/$1" "postgresql=$1" postgres ||
+        die "this needs PostgreSQL $1, which Debian 13 does not include and which could not be installed." \
             "Installing it from conda-forge requires micromamba on the PATH: https://mamba.readthedocs.io"
-}
-
-# PostgreSQL 14 is the oldest version that "pgbaton check" supports.
-ensure_postgres_14() {
-    from_conda postgresql/14 'postgresql=14' postgres || say "'pgbaton check' will not be tested with PostgreSQL 14"
 }
 
 # Installs the tools that the pipeline scripts call, and the linters: actionlint for GitHub, check-jsonschema for GitLab.
@@ -86,9 +85,10 @@ ensure_helm() {
     fi
 }
 
-# asks_for_postgres_18 ARGUMENT...: succeeds if a lab command with these arguments needs PostgreSQL 18.
-asks_for_postgres_18() {
-    [[ " $* " == *" --postgres 18 "* || " $* " == *" --postgres=18 "* || " $* " == *" --upgrade "* ]]
+# require_lab_postgres ARGUMENT...: installs the major versions that a lab command with these arguments needs.
+require_lab_postgres() {
+    if [[ " $* " =~ \ --postgres[\ =](15|16|18)\  ]]; then require_postgres "${BASH_REMATCH[1]}"; fi
+    if [[ " $* " == *" --upgrade "* ]]; then require_postgres 18; fi
 }
 
 # from_conda DIRECTORY PACKAGE COMMAND: installs a conda-forge package in the toolbox's /usr/lib/DIRECTORY, unless COMMAND is there.

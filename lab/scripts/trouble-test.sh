@@ -117,7 +117,7 @@ expect "a failure that has nothing to do with the network" \
 
 expect "PostgreSQL 18 without micromamba" \
     "this needs PostgreSQL 18|micromamba on the PATH" \
-    bash -c 'here=$1 && . "$1/lab/scripts/common.sh" && . "$1/lab/scripts/toolbox.sh" && toolbox=$2 PATH=$2 && require_postgres_18' \
+    bash -c 'here=$1 && . "$1/lab/scripts/common.sh" && . "$1/lab/scripts/toolbox.sh" && toolbox=$2 PATH=$2 && require_postgres 18' \
     - "$here" "$work/few"
 
 expect "a PGBATON_JDK that is not a JDK" \

@@ -18,6 +18,7 @@ import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.Certificates;
 import io.pgbaton.lab.server.ClientAccess;
 import io.pgbaton.lab.server.CommandJvm;
+import io.pgbaton.lab.server.DataChecksums;
 import io.pgbaton.lab.server.DnsServer;
 import io.pgbaton.lab.server.LabNames;
 import io.pgbaton.lab.server.PgBouncerServer;
@@ -86,8 +87,9 @@ public final class Lab implements AutoCloseable {
         boolean ownNetwork = "own".equals(System.getenv("PGBATON_NETWORK"));
         LabState.of(plan, false, ownNetwork).write(run);
         Secrets.create(run);
-        if (plan.has(LabPlan.Extra.POSTGRES_18)) {
-            new PostgresPrograms(run).useNext();
+        new PostgresPrograms(run).use(plan.postgres());
+        if (plan.has(LabPlan.Extra.NO_CHECKSUMS)) {
+            new DataChecksums(run).disable();
         }
         if (plan.has(LabPlan.Extra.PGBACKREST)) {
             new ArchiveRepository(run).create(plan.has(LabPlan.Extra.S3));

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 /** Builds a lab. Only the components that are requested are started. */
 public final class LabBuilder {
     private int nodes;
+    private int postgres = Integer.getInteger("lab.postgres", PostgresPrograms.USUAL);
     private int etcd;
     private boolean colocated;
     private boolean kafka;
@@ -137,7 +138,18 @@ public final class LabBuilder {
 
     /** Runs the nodes on the newest PostgreSQL version that is installed. */
     public LabBuilder newestPostgres() {
-        return PostgresPrograms.nextIsThere() ? with(LabPlan.Extra.POSTGRES_18) : this;
+        return PostgresPrograms.isInstalled(PostgresPrograms.NEXT)
+                ? postgres(Integer.getInteger("lab.postgres", PostgresPrograms.NEXT))
+                : this;
+    }
+
+    /**
+     * Sets the major version of PostgreSQL. The system property {@code lab.postgres} changes the
+     * default.
+     */
+    public LabBuilder postgres(int version) {
+        postgres = version;
+        return this;
     }
 
     /**
@@ -188,6 +200,7 @@ public final class LabBuilder {
     LabPlan plan() {
         return new LabPlan(
                 nodes,
+                postgres,
                 etcd,
                 colocated,
                 kafka,

@@ -13,6 +13,7 @@ import java.util.Set;
  *
  * @param nodes the number of PostgreSQL nodes: 0 to 4, or 5 with two sites; the first is the
  *     initial primary
+ * @param postgres the major version of PostgreSQL
  * @param etcd the number of etcd members, 0 to 3
  * @param colocated whether the etcd members run on the database hosts
  * @param extras the optional features that are enabled
@@ -24,6 +25,7 @@ import java.util.Set;
  */
 public record LabPlan(
         int nodes,
+        int postgres,
         int etcd,
         boolean colocated,
         boolean kafka,
@@ -41,8 +43,8 @@ public record LabPlan(
 
     /** An optional server, or an optional way of running the nodes. */
     public enum Extra {
-        /** The nodes run the next major version of PostgreSQL. */
-        POSTGRES_18,
+        /** The nodes have no data checksums. */
+        NO_CHECKSUMS,
         /** Patroni manages the nodes. */
         PATRONI,
         /** pgpool-II runs in front of the nodes. */

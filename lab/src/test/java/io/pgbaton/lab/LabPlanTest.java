@@ -14,7 +14,7 @@ class LabPlanTest {
     void shouldNumberNodesAndMembersStartingAtOne() {
         // Given
         LabPlan plan =
-                new LabPlan(2, 3, false, false, false, Set.of(), List.of(), 0, false, Map.of());
+                new LabPlan(2, 17, 3, false, false, false, Set.of(), List.of(), 0, false, Map.of());
 
         // When
         List<String> names = plan.nodeNames();
@@ -30,8 +30,8 @@ class LabPlanTest {
                 .isThrownBy(
                         () ->
                                 new LabPlan(
-                                        5, 0, false, false, false, Set.of(), List.of(), 0, false,
-                                        Map.of()))
+                                        5, 17, 0, false, false, false, Set.of(), List.of(), 0,
+                                        false, Map.of()))
                 .withMessageContaining("0 to 4 PostgreSQL nodes");
     }
 
@@ -41,7 +41,7 @@ class LabPlanTest {
                 .isThrownBy(
                         () ->
                                 new LabPlan(
-                                        2, 3, true, false, false, Set.of(), List.of(), 0, false,
+                                        2, 17, 3, true, false, false, Set.of(), List.of(), 0, false,
                                         Map.of()))
                 .withMessageContaining("colocated");
     }

@@ -60,12 +60,12 @@ class LongTestsTest {
     @ParameterizedTest
     @CsvSource({
         "events/src/main/java/io/pgbaton/events/EventCodec.java, kafka",
-        "libs/backup/src/main/java/io/pgbaton/backup/PgBackRest.java, backup upgrade sites",
+        "libs/backup/src/main/java/io/pgbaton/backup/PgBackRest.java, backup upgrade sites versions",
         "libs/cluster/src/main/java/io/pgbaton/cluster/domain/Epoch.java, recovery sites",
-        "libs/connect/src/main/java/io/pgbaton/connect/node/ControlSession.java, recovery upgrade sites dns",
+        "libs/connect/src/main/java/io/pgbaton/connect/node/ControlSession.java, recovery upgrade sites dns versions",
         "libs/http/src/main/java/io/pgbaton/http/TokenCheck.java, dns",
         "libs/operations/src/main/java/io/pgbaton/operations/check/ClusterCheck.java, check",
-        "share/grants.sql, recovery",
+        "share/grants.sql, recovery versions",
         "monitoring/pgbaton.rules.yml, monitoring",
         "lab/src/test/java/io/pgbaton/lab/store/KafkaTopicsIT.java, kafka"
     })
@@ -164,7 +164,8 @@ class LongTestsTest {
 
         // Then
         assertThat(recorded)
-                .containsExactlyInAnyOrder("access", "kafka", "monitoring", "pgpool", "recovery");
+                .containsExactlyInAnyOrder(
+                        "access", "kafka", "monitoring", "pgpool", "recovery", "versions");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.pgbaton.lab.chaos.ChaosRun;
 import io.pgbaton.lab.chaos.FaultPlan;
 import io.pgbaton.lab.chaos.fault.FaultKind;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.server.PostgresPrograms;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -130,7 +131,10 @@ public final class ChaosCommand implements Callable<Integer> {
         line.append(pairs == null ? "" : " --pairs " + pairs);
         line.append(options.nodes() == 3 ? "" : " --nodes " + options.nodes());
         line.append(options.tls() ? " --tls" : "");
-        line.append(options.newest() ? " --postgres 18" : "");
+        line.append(
+                options.postgres() == PostgresPrograms.USUAL
+                        ? ""
+                        : " --postgres " + options.postgres());
         return line.toString();
     }
 

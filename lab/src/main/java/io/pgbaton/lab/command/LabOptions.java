@@ -42,7 +42,7 @@ final class LabOptions {
 
     @Option(
             names = "--postgres",
-            paramLabel = "17|18",
+            paramLabel = "15|16|17|18",
             description = "PostgreSQL major version (default: 17).")
     private int postgres = PostgresPrograms.USUAL;
 
@@ -52,18 +52,16 @@ final class LabOptions {
      * @throws LabFailure if that version is not supported
      */
     LabBuilder versioned(LabBuilder builder) {
-        return switch (postgres) {
-            case PostgresPrograms.USUAL -> builder;
-            case PostgresPrograms.NEXT -> builder.with(LabPlan.Extra.POSTGRES_18);
-            default ->
-                    throw new LabFailure(
-                            "--postgres " + postgres + " is not supported", "Specify 17 or 18.");
-        };
+        if (postgres < PostgresPrograms.OLDEST || postgres > PostgresPrograms.NEXT) {
+            throw new LabFailure(
+                    "--postgres " + postgres + " is not supported", "Specify 15, 16, 17 or 18.");
+        }
+        return builder.postgres(postgres);
     }
 
-    /** Returns whether the nodes run the next major version. */
-    boolean newest() {
-        return postgres == PostgresPrograms.NEXT;
+    /** Returns the major version of PostgreSQL. */
+    int postgres() {
+        return postgres;
     }
 
     /** Returns the number of PostgreSQL nodes. */

@@ -1,5 +1,6 @@
 package io.pgbaton.lab.command;
 
+import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -52,7 +53,11 @@ final class UpgradeDemo {
             Await.until("clients to write", PATIENCE, () -> load.acknowledgedCount() > PER_SECOND);
             show("major-upgrade", "start", "--to", Integer.toString(PostgresPrograms.NEXT));
             show("major-upgrade", "status");
-            for (String step : List.of("switchover", "switchback", "switchover")) {
+            List<String> steps =
+                    MajorUpgrade.allowsSwitchback(lab.plan().postgres())
+                            ? List.of("switchover", "switchback", "switchover")
+                            : List.of("switchover");
+            for (String step : steps) {
                 good &= moved(load, step);
             }
             load.stop();

@@ -9,14 +9,20 @@ import java.nio.file.Path;
  * installed, and its configuration is outside its future data directory, as on Debian.
  *
  * @param node the node whose host is prepared
+ * @param version the new major version
  */
-public record OtherMajor(PostgresServer node) {
+public record OtherMajor(PostgresServer node, int version) {
 
     private static final int PORT = 5433;
 
+    /** Prepares for the newest version. */
+    public OtherMajor(PostgresServer node) {
+        this(node, PostgresPrograms.NEXT);
+    }
+
     /** Returns pgbaton's name for the new server. */
     public String name() {
-        return node.name() + "-" + PostgresPrograms.NEXT;
+        return node.name() + "-" + version;
     }
 
     /** Writes the new server's configuration files. */
@@ -45,7 +51,7 @@ public record OtherMajor(PostgresServer node) {
                         hba_file = '%s'
                         """
                                 .formatted(PORT, folder.resolve("pg_hba.conf"))
-                        + new ArchiveRepository(run).settings("-" + PostgresPrograms.NEXT));
+                        + new ArchiveRepository(run).settings("-" + version));
         Commands.run("chown", "-R", "postgres:postgres", folder.toString());
     }
 }

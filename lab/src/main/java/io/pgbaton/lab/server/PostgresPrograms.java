@@ -9,6 +9,9 @@ import java.nio.file.Path;
 /** Locates the PostgreSQL programs of the major version that a run's nodes use. */
 public record PostgresPrograms(RunFolder run) {
 
+    /** The oldest major version that the lab runs. */
+    public static final int OLDEST = 15;
+
     /** The default major version. */
     public static final int USUAL = 17;
 
@@ -17,14 +20,14 @@ public record PostgresPrograms(RunFolder run) {
 
     private static final String FOLDER = "/usr/lib/postgresql/%d/bin/";
 
-    /** Makes the run's nodes use {@link #NEXT}. */
-    public void useNext() {
-        RunFolder.writeAtomically(file(), NEXT + "\n");
+    /** Makes the run's nodes use a major version. */
+    public void use(int version) {
+        RunFolder.writeAtomically(file(), version + "\n");
     }
 
-    /** Returns whether {@link #NEXT} is installed on this machine. */
-    public static boolean nextIsThere() {
-        return Files.isExecutable(Path.of(FOLDER.formatted(NEXT), "postgres"));
+    /** Returns whether a major version is installed on this machine. */
+    public static boolean isInstalled(int version) {
+        return Files.isExecutable(Path.of(FOLDER.formatted(version), "postgres"));
     }
 
     private int version() {

@@ -66,7 +66,7 @@ public record PostgresServer(
             prepareForPatroni(folder, patroni);
             return;
         }
-        template().copyTo(data());
+        copyTemplate();
         write("postgresql.conf", settings());
         write(
                 "pg_hba.conf",
@@ -88,7 +88,7 @@ public record PostgresServer(
      */
     private void prepareForPatroni(Path folder, String etcd) {
         if (upstream.isEmpty()) {
-            template().copyTo(data());
+            copyTemplate();
             write("patroni.dynamic.json", PatroniSettings.dynamic());
         }
         Path passFile = folder.resolve("pgpass");
@@ -202,6 +202,11 @@ public record PostgresServer(
     /** Returns the directory of the PostgreSQL programs, with a trailing slash. */
     String programs() {
         return new PostgresPrograms(run).folder();
+    }
+
+    private void copyTemplate() {
+        template().copyTo(data());
+        new DataChecksums(run).applyTo(data());
     }
 
     private PostgresTemplate template() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class BenchResultsTest {
     private static final LabPlan PLAN =
-            new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
+            new LabPlan(3, 17, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
     private static final BenchSetup SETUP =
             new BenchSetup(BenchFailure.POWER_LOSS, "native", true, true, 1000, 3000);
     private static final DrillOutcome WELL = outcome(Optional.of(0L), "pg2");

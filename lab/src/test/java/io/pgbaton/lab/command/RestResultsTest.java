@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the table and the JSON that report the resource usage of an idle lab. */
 class RestResultsTest {
     private static final LabPlan PLAN =
-            new LabPlan(3, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
+            new LabPlan(3, 17, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
     private static final RestResult ONE = result(1, new Cost("etcd", 1.5, 60, 40.126));
     private static final RestResult ELEVEN = result(11, new Cost("etcd", 4, 80, 50.126));
 

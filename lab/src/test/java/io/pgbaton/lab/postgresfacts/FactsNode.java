@@ -79,7 +79,7 @@ record FactsNode(Lab lab, String name) {
 
     /** Writes a setting with {@code ALTER SYSTEM SET}, without reloading the configuration. */
     void set(String setting, String value) {
-        order(Role.CONTROL, "postgres", "alter system set " + setting + " = " + Sql.literal(value));
+        alterSystem(setting, "alter system set " + setting + " = " + Sql.literal(value));
     }
 
     /**
@@ -96,7 +96,20 @@ record FactsNode(Lab lab, String name) {
      * Does not reload.
      */
     void reset(String setting) {
-        order(Role.CONTROL, "postgres", "alter system reset " + setting);
+        alterSystem(setting, "alter system reset " + setting);
+    }
+
+    private void alterSystem(String setting, String sql) {
+        try (Connection control = connect(Role.CONTROL, "postgres");
+                Statement statement = control.createStatement()) {
+            if (setting.startsWith("pgbaton.")
+                    && control.getMetaData().getDatabaseMajorVersion() < 17) {
+                statement.execute("reset " + setting);
+            }
+            statement.execute(sql);
+        } catch (SQLException e) {
+            throw new AssertionError(sql, e);
+        }
     }
 
     /**

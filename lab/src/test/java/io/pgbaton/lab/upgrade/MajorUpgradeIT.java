@@ -151,7 +151,7 @@ class MajorUpgradeIT {
 
     @BeforeAll
     static void installTheNextVersion() throws SQLException, IOException {
-        assumeTrue(PostgresPrograms.nextIsThere(), "this machine has no PostgreSQL 18");
+        assumeTrue(PostgresPrograms.isInstalled(18), "this machine has no PostgreSQL 18");
         for (PostgresServer node : LAB.lab().nodes()) {
             OtherMajor next = new OtherMajor(node);
             next.configure();

@@ -50,7 +50,7 @@ class UpgradeBackupIT {
 
     @BeforeAll
     static void installTheNextVersion() {
-        assumeTrue(PostgresPrograms.nextIsThere(), "this machine has no PostgreSQL 18");
+        assumeTrue(PostgresPrograms.isInstalled(18), "this machine has no PostgreSQL 18");
         LAB.lab().nodes().forEach(node -> new OtherMajor(node).configure());
     }
 
