@@ -68,7 +68,10 @@ class GrantsIT {
      */
     static Stream<Grants.Grant> grants() {
         String looks = "database postgres to " + spec.credentials().control().user();
+        String ofOtherVersions =
+                lab.plan().postgres() < 16 ? "pg_use_reserved_connections" : "pg_checkpoint";
         return Grants.of(spec.credentials()).stream()
+                .filter(grant -> !grant.statement().contains(ofOtherVersions))
                 .filter(grant -> !grant.statement().endsWith(looks));
     }
 
