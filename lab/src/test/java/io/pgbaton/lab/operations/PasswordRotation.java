@@ -138,8 +138,20 @@ final class PasswordRotation {
     }
 
     private void switchBack() {
-        LabAdoption.reapply(lab, yaml -> yaml);
+        await().atMost(SOON).until(this::applyUnlessPgpoolRejects);
         awaitNoSession("usename like '%\\_tmp'");
+    }
+
+    /**
+     * Applies the original file. Reloads the pools instead if pgpool-II still has the old password.
+     */
+    private boolean applyUnlessPgpoolRejects() {
+        String error = errorOf(() -> LabAdoption.reapply(lab, yaml -> yaml));
+        if (!error.isEmpty()) {
+            assertThat(error).contains("through pool pgpool: the new value fails");
+            reloadPools();
+        }
+        return error.isEmpty();
     }
 
     private void removeTemporaryRoles() {

@@ -13,6 +13,7 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -260,11 +261,12 @@ class SiteFaultsIT {
         Lab lab = SITES.lab();
         SitesCluster cluster = SITES.cluster();
         Topology before = SITES.servingAtA();
+        AtomicBoolean injected = new AtomicBoolean();
         Optional<String> untouched = point.indicator(cluster, before);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             CompletableFuture<String> move =
                     CompletableFuture.supplyAsync(
-                                    () -> cluster.cli(Site.B, "site", "take"),
+                                    () -> SITES.take(Site.B, () -> !injected.get()),
                                     Thread::startVirtualThread)
                             .exceptionally(Throwable::toString);
             Await.until(
@@ -277,6 +279,7 @@ class SiteFaultsIT {
                     });
 
             // When
+            injected.set(true);
             what.injectAndRemove(lab, before.primary());
             SitesLab.await("the command to end, well or not", move::isDone);
             cluster.awaitWhole();
