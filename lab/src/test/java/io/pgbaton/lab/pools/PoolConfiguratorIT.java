@@ -114,7 +114,8 @@ class PoolConfiguratorIT {
         soon(() -> assertThat(server()).isEqualTo(address("pg2")));
         soon(
                 () ->
-                        assertThat(store.get(APPLIED).orElseThrow().value())
+                        assertThat(store.get(APPLIED).map(stored -> stored.value()))
+                                .get()
                                 .matches(a -> a.epoch().number() == epoch)
                                 .matches(a -> a.target().equals(address("pg2") + ":5432")));
     }
