@@ -38,6 +38,9 @@ public final class RecoveryFixture {
                     Duration.ofMillis(200),
                     Duration.ofMillis(300));
 
+    /** The timeouts of the contexts that are created from now on. */
+    Timing timing = BRISK;
+
     public final FakeNodes nodes = new FakeNodes();
     public final FakeNodes.Node r2 = nodes.add("r2");
     public final FakeNodes.Node r3 = nodes.add("r3");
@@ -82,6 +85,6 @@ public final class RecoveryFixture {
     /** Returns a recovery context that uses this dialer and this lease check. */
     RecoveryContext context(NodeDialer dialer, StepGuard guard) {
         return new RecoveryContext(
-                spec, dialer, guard, BRISK, told::add, Clock.fixed(NOW, ZoneOffset.UTC));
+                spec, dialer, guard, timing, told::add, Clock.fixed(NOW, ZoneOffset.UTC));
     }
 }

@@ -16,6 +16,7 @@ import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.RecoveryAborted;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -61,6 +62,23 @@ final class SwitchoverFixture {
         store.put(Key.pause("orders", "rw"), new PausedPool(NEXT, "c1", RecoveryFixture.NOW));
     }
 
+    /** Begins a switchover whose result must not depend on how fast this machine is. */
+    Outcome beginWithoutDeadline() {
+        Timing usual = fixture.timing;
+        Duration ample = Duration.ofMinutes(5);
+        fixture.timing =
+                new Timing(
+                        usual.ttl(),
+                        usual.margin(),
+                        usual.step(),
+                        ample,
+                        usual.promote(),
+                        usual.acknowledge(),
+                        ample);
+        return begin();
+    }
+
+    /** Begins a switchover with a short deadline, for tests in which a condition is never met. */
     Outcome begin() {
         try {
             return switchover().begin(request, report);

@@ -48,7 +48,7 @@ class SwitchoverResumeTest {
         fixture.r1.standbysPromote = false;
 
         // When
-        Outcome outcome = fixture.begin();
+        Outcome outcome = fixture.beginWithoutDeadline();
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);

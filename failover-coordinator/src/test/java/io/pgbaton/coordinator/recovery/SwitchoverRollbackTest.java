@@ -93,7 +93,7 @@ class SwitchoverRollbackTest {
         fixture.r1.node.replayed = "0/4000000";
 
         // When
-        Outcome outcome = fixture.begin();
+        Outcome outcome = fixture.beginWithoutDeadline();
 
         // Then
         assertThat(why(outcome)).contains("but the old primary had flushed up to");
@@ -108,7 +108,7 @@ class SwitchoverRollbackTest {
         fixture.r3.replayed = "0/4000000";
 
         // When
-        Outcome outcome = fixture.begin();
+        Outcome outcome = fixture.beginWithoutDeadline();
 
         // Then
         assertThat(why(outcome)).contains("is behind r3");

@@ -22,7 +22,7 @@ class SwitchoverTest {
         fixture.poolsPause();
 
         // When
-        Outcome outcome = fixture.begin();
+        Outcome outcome = fixture.beginWithoutDeadline();
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
