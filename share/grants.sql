@@ -114,6 +114,12 @@ do $$ begin
 end $$;
 
 create schema if not exists pgbaton authorization ${control};
+-- grants-patroni.sql may have created the schema with another owner.
+do $$ begin
+  if not has_schema_privilege(to_regrole('${control}'), 'pgbaton', 'create') then
+    alter schema pgbaton owner to ${control};
+  end if;
+end $$;
 create table if not exists pgbaton.epoch (
   epoch bigint primary key,
   node text not null,

@@ -16,6 +16,7 @@ import io.pgbaton.cli.history.HistoryCommand;
 import io.pgbaton.cli.hold.HoldCommand;
 import io.pgbaton.cli.hold.ReleaseCommand;
 import io.pgbaton.cli.keys.KeysCommand;
+import io.pgbaton.cli.migrate.MigrateCommand;
 import io.pgbaton.cli.node.NodeCommand;
 import io.pgbaton.cli.pod.PodReportCommand;
 import io.pgbaton.cli.pod.PodRestoreCommand;
@@ -128,6 +129,7 @@ public final class Main {
         commands.put("pod-report", () -> new PodReportCommand(top));
         commands.put("pod-restore", () -> new PodRestoreCommand(top));
         commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(top));
+        commands.put("migrate", () -> MigrateCommand.withSubcommands(top));
         commands.put("site", () -> SiteCommand.withSubcommands(top));
         commands.put("receivers", () -> ReceiversCommand.line(top));
         commands.put("tokens", () -> TokensCommand.withSubcommands(top));

@@ -13,6 +13,7 @@ import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
+import io.pgbaton.lab.server.AgentScript;
 import io.pgbaton.lab.server.AotCache;
 import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.Certificates;
@@ -115,6 +116,7 @@ public final class Lab implements AutoCloseable {
             lab.assignRegions();
             KernelWorkers.raisePriority();
             lab.restartScript().write(lab.processes);
+            new AgentScript(run).write(lab.processes);
             lab.starting.everything(lab.servers, lab.cgroups, progress);
             return lab;
         } catch (RuntimeException e) {

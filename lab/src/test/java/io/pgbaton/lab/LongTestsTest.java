@@ -165,7 +165,13 @@ class LongTestsTest {
         // Then
         assertThat(recorded)
                 .containsExactlyInAnyOrder(
-                        "access", "kafka", "monitoring", "pgpool", "recovery", "versions");
+                        "access",
+                        "kafka",
+                        "migration",
+                        "monitoring",
+                        "pgpool",
+                        "recovery",
+                        "versions");
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 final class SeparateConfiguration {
 
-    private static final Pattern PLACE = Pattern.compile("\"config_file=([^\"]+)\"");
+    private static final Pattern PLACE = Pattern.compile("\"(?:--)?config[_-]file=([^\"]+)\"");
 
     private SeparateConfiguration() {}
 

@@ -16,6 +16,7 @@ import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.identity.RouteWatch;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.kubernetes.PodLabeler;
+import io.pgbaton.coordinator.migration.Migrations;
 import io.pgbaton.coordinator.patroni.PatroniEngine;
 import io.pgbaton.coordinator.recovery.LeaseGuard;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -55,6 +56,7 @@ final class Term implements Runnable {
     private final AlertBoard alerts;
     private final IdentityWatch identities;
     private final RouteWatch routes;
+    private final Migrations migrations;
     private volatile boolean ended;
 
     private @Nullable Engine engine;
@@ -76,6 +78,12 @@ final class Term implements Runnable {
                         decider.store(), decider.cluster(), fence, decider.events()::publish);
         this.book = new JournalStore(decider.store(), decider.cluster(), fence, guard);
         this.routes = identities.routes(book.token(), System::nanoTime);
+        this.migrations =
+                new Migrations(
+                        decider,
+                        fence,
+                        book,
+                        spec -> decider.recovery(spec, guard, decider.dialer(), alerts));
     }
 
     /** Ends the term. No new work is started. */
@@ -96,10 +104,8 @@ final class Term implements Runnable {
             }
             // Whatever ended the term, release the lease so that another decider is elected
             // immediately.
-            Engine last = engine;
-            if (last != null) {
-                last.close();
-            }
+            closeEngine();
+            migrations.close();
             identities.close();
             routes.close();
             alerts.close();
@@ -148,6 +154,7 @@ final class Term implements Runnable {
     }
 
     private void round() {
+        boolean wasCalm = calm;
         calm = false;
         Optional<ClusterView> view = decider.view();
         if (view.isEmpty() || view.get().spec() == null) {
@@ -156,6 +163,10 @@ final class Term implements Runnable {
         if (requestsChanged(view.get())) {
             book.load();
             bookRevision = view.get().revision();
+        }
+        if (!migrations.advance(view.get().spec(), wasCalm)) {
+            closeEngine();
+            return;
         }
         Engine now = engine(view.get().spec());
         keepWarm(now);
@@ -208,9 +219,7 @@ final class Term implements Runnable {
     private Engine engine(ClusterSpec spec) {
         Engine current = engine;
         if (current == null || !current.spec().equals(spec)) {
-            if (current != null) {
-                current.close();
-            }
+            closeEngine();
             book.restrictEpochsToSite(spec);
             RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
             current =
@@ -221,6 +230,14 @@ final class Term implements Runnable {
             engine = current;
         }
         return current;
+    }
+
+    private void closeEngine() {
+        Engine last = engine;
+        engine = null;
+        if (last != null) {
+            last.close();
+        }
     }
 
     private Engine streaming(RecoveryContext context) {

@@ -101,6 +101,11 @@ public final class JournalStore {
         return requests;
     }
 
+    /** Returns the stored state of a migration between Patroni and pgbaton. */
+    public MigrationStore migration() {
+        return new MigrationStore(cluster, keys, this);
+    }
+
     /** Returns the stored state of a two-site cluster. */
     public SiteStore site() {
         return site;
@@ -245,7 +250,7 @@ public final class JournalStore {
         adopt(topology, without, List.of(change(Key.restoration(cluster), done)));
     }
 
-    private void adopt(Topology topology, Collection<String> toReclone, List<Change<?>> besides) {
+    void adopt(Topology topology, Collection<String> toReclone, List<Change<?>> besides) {
         EpochRecord first =
                 new EpochRecord(
                         topology.epoch(),

@@ -34,8 +34,7 @@ public final class PatroniFeed implements AutoCloseable {
      * @param onChange called when a key has changed; must not block
      */
     public PatroniFeed(Store store, Patroni patroni, Runnable onChange) {
-        this.prefix =
-                ("/" + patroni.namespace() + "/" + patroni.scope() + "/").replaceAll("/+", "/");
+        this.prefix = patroni.keyPrefix();
         this.replica =
                 new EtcdCache(
                         store,

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RemovalMarker;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -118,6 +119,38 @@ public final class Adoption {
                 topology -> book.adoptAfterRestore(topology, order, without));
     }
 
+    /**
+     * Adopts a cluster from Patroni, whose standbys all stream from the primary. They cannot be
+     * compared with it, because Patroni writes no markers. The standbys that are not voters are
+     * repointed first: if they cannot reconnect, commits continue.
+     */
+    public Outcome adoptFromPatroni(
+            AdoptionPlan.Feasible plan, String why, Consumer<Topology> sealing) {
+        QuorumRule rule = plan.rule();
+        NodeAccess access = access(rule);
+        try (ControlSession primary = access.openControl(rule.primary())) {
+            primary.raisePromise();
+            new Arming(access).recreateEpochSlots(primary, rule);
+            for (String node : context.nodesWithout(rule.primary())) {
+                if (rule.voters().contains(node)) {
+                    continue;
+                }
+                repoint(access, node, rule);
+                if (context.spec().nodeOrThrow(node).promotable()
+                        && !new Confirmation(access)
+                                .awaitSlotActive(primary, SlotNames.of(rule.epoch(), node))) {
+                    return refused(
+                            rule,
+                            node
+                                    + " did not reconnect with spec.credentials.replication; see its server log");
+                }
+            }
+        } catch (NodeException | HigherPromiseException e) {
+            return refused(rule, String.valueOf(e.getMessage()));
+        }
+        return adoptWithoutComparing(plan, why, sealing);
+    }
+
     private AdoptionPlan above(ClusterSpec nodes) {
         return AdoptionSurvey.surveyAboveEpoch(
                 book.highestPossiblePromise().epoch(), nodes, context.dialer(), FIRST_LOOK);
@@ -146,13 +179,8 @@ public final class Adoption {
                     primary,
                     plan,
                     voter -> {
-                        try (ControlSession standby = access.openControl(voter)) {
-                            standby.raisePromise();
-                            if (!new Repointing(access).isRepointed(standby, rule)) {
-                                new Repointing(access).repoint(standby, rule, null);
-                            }
-                            return null;
-                        }
+                        repoint(access, voter, rule);
+                        return null;
                     },
                     why,
                     sealing);
@@ -205,6 +233,16 @@ public final class Adoption {
                         standby.raisePromise();
                     }
                 }
+            }
+        }
+    }
+
+    private static void repoint(NodeAccess access, String node, QuorumRule rule)
+            throws NodeException {
+        try (ControlSession standby = access.openControl(node)) {
+            standby.raisePromise();
+            if (!new Repointing(access).isRepointed(standby, rule)) {
+                new Repointing(access).repoint(standby, rule, null);
             }
         }
     }

@@ -32,6 +32,13 @@ public final class Confirmation {
                         + Sql.literals(names));
     }
 
+    /** Waits until a standby uses the slot. Returns false on timeout. */
+    boolean awaitSlotActive(ControlSession primary, String slot) throws NodeException {
+        return until(
+                primary,
+                "select active from pg_replication_slots where slot_name = " + Sql.literal(slot));
+    }
+
     /**
      * Waits until these standbys, and every other walsender that may release a commit, report the
      * marker as flushed. Returns false on timeout. Other replication clients, such as a logical

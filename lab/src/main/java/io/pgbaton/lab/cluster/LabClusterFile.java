@@ -3,6 +3,7 @@ package io.pgbaton.lab.cluster;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.server.AgentScript;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.PostgresTls;
 import io.pgbaton.lab.server.Secrets;
@@ -60,7 +61,7 @@ public final class LabClusterFile {
             metadata: { name: %s }
             spec:
               engine: patroni
-              patroni: { api: { user: patroni, passwordFile: %s } }
+              patroni: { api: { user: patroni, passwordFile: %s }%s }
               credentials:
                 monitor: { user: %s, passwordFile: %s }
               failover: { vantages: [a, b, c] }
@@ -68,10 +69,23 @@ public final class LabClusterFile {
                     .formatted(
                             CLUSTER,
                             secrets.patroniFile(),
+                            new AgentScript(lab.run()).entries(),
                             Role.MONITOR.user(),
                             secrets.file(Role.MONITOR),
                             pools(lab, secrets));
         }
+        return streamingText(lab, blockAfter);
+    }
+
+    /** Writes the file that the lab's Patroni cluster has after its migration to pgbaton. */
+    public static Path writeForMigration(Lab lab) {
+        Path file = lab.run().folder().resolve("streaming.yaml");
+        RunFolder.writeAtomically(file, streamingText(lab, "0s"));
+        return file;
+    }
+
+    private static String streamingText(Lab lab, String blockAfter) {
+        Secrets secrets = new Secrets(lab.run());
         return streaming(
                 lab.run(),
                 CLUSTER,

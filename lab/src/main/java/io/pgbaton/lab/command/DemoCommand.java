@@ -56,27 +56,28 @@ public final class DemoCommand implements Callable<Integer> {
                     "Run the two-site demo: switch over to a second data center and back, then lose the first.")
     private boolean sites;
 
+    @Option(
+            names = "--from-patroni",
+            description =
+                    "Run the migration demo: compare a failover under Patroni with one under pgbaton, and migrate back.")
+    private boolean fromPatroni;
+
     @Override
     public Integer call() throws InterruptedException {
         options.requireServices();
         Labs.requireNone();
         boolean patroni = engine == ClusterSpec.Engine.PATRONI;
-        if (Stream.of(patroni, backup, upgrade, sites).filter(chosen -> chosen).count() > 1) {
+        if (Stream.of(patroni, backup, upgrade, sites, fromPatroni).filter(chosen -> chosen).count()
+                > 1) {
             throw new LabFailure(
                     "only one demo can run at a time",
-                    "Use one of --engine patroni, --backup, --upgrade and --sites.");
+                    "Use one of --engine patroni, --from-patroni, --backup, --upgrade and --sites.");
         }
-        Lab lab =
-                sites
-                        ? SitesDemo.start(options)
-                        : patroni
-                                ? PatroniDemo.start(options)
-                                : backup ? BackupDemo.start(options) : options.start();
+        Lab lab = start(patroni);
         boolean kept = false;
         try {
             lab.publish();
-            boolean good =
-                    sites ? SitesDemo.tell(lab) : patroni ? PatroniDemo.tell(lab) : tell(lab);
+            boolean good = run(lab, patroni);
             if (keep) {
                 lab.keep();
                 kept = true;
@@ -96,7 +97,29 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private boolean tell(Lab lab) throws InterruptedException {
+    private Lab start(boolean patroni) {
+        if (sites) {
+            return SitesDemo.start(options);
+        }
+        if (patroni) {
+            return PatroniDemo.start(options);
+        }
+        if (fromPatroni) {
+            return MigrationDemo.start(options);
+        }
+        return backup ? BackupDemo.start(options) : options.start();
+    }
+
+    private boolean run(Lab lab, boolean patroni) throws InterruptedException {
+        if (sites) {
+            return SitesDemo.tell(lab);
+        }
+        if (patroni) {
+            return PatroniDemo.tell(lab);
+        }
+        if (fromPatroni) {
+            return new MigrationDemo(lab).run();
+        }
         options.adopt(lab, "15m");
         Screen.show(LabAdoption.cli(lab, "status"));
         Screen.say("waiting for the newly started JVMs to become idle");

@@ -7,9 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads {@code spec.fence} and {@code spec.restart}, the commands that fence or restart one node.
- */
+/** Reads a command that acts on one node, such as {@code spec.fence} or {@code spec.restart}. */
 final class CommandReader {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\s*([A-Za-z0-9_.-]+)\\s*}");

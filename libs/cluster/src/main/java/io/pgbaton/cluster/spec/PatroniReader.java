@@ -67,7 +67,9 @@ final class PatroniReader {
                         api(section),
                         section.optionalFile("authority"),
                         section.optionalFile("certificate"),
-                        section.optionalFile("key"));
+                        section.optionalFile("key"),
+                        agentCommand(section, "stop"),
+                        agentCommand(section, "start"));
         if ((patroni.certificate() == null) != (patroni.key() == null)) {
             section.reportProblem(
                     patroni.key() == null ? "key" : "certificate",
@@ -96,6 +98,10 @@ final class PatroniReader {
                         Collections.emptySortedMap());
         spec.reportUnknownKeys();
         return read;
+    }
+
+    private static ClusterSpec.@Nullable Command agentCommand(Section patroni, String key) {
+        return CommandReader.read(patroni, key, Duration.ofSeconds(30), Duration.ofMinutes(10));
     }
 
     private static ClusterSpec.@Nullable Role api(Section patroni) {

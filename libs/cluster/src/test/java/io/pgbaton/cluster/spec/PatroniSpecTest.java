@@ -52,7 +52,9 @@ class PatroniSpecTest {
                                 new ClusterSpec.Role("admin", Path.of("/run/api")),
                                 Path.of("/run/authority.pem"),
                                 Path.of("/run/own.pem"),
-                                Path.of("/run/own.key")));
+                                Path.of("/run/own.key"),
+                                null,
+                                null));
     }
 
     @Test

@@ -77,7 +77,8 @@ final class SchemaSamples {
             """
             engine: patroni
             patroni: { scope: shop, namespace: /patroni, api: { user: a, passwordFile: /a },
-              authority: /ca, certificate: /crt, key: /key }
+              authority: /ca, certificate: /crt, key: /key,
+              stop: { command: [stop, "{host}"], timeout: 30s }, start: { command: [start, "{host}"], timeout: 30s } }
             credentials: { monitor: { user: m, passwordFile: /m } }
             """;
 

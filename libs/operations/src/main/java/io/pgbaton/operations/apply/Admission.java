@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.migration.Migration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +48,7 @@ final class Admission {
                                 + " was not stored, because it conflicts with other clusters:",
                         OtherClusters.objections(next, otherSpecs(next.name())));
         if (refused.isEmpty()) {
-            refused = checkEngineChange(next, keys);
+            refused = checkMigration(keys).or(() -> checkEngineChange(next, keys));
         }
         if (refused.isEmpty() && topology != null && before != null) {
             refused =
@@ -91,8 +92,25 @@ final class Admission {
                 .map(
                         engine ->
                                 new Refused(
-                                        "cluster %s is not changed: spec.engine cannot be changed after a cluster is adopted; keep engine: %s"
+                                        "cluster %s is not changed: apply cannot change spec.engine of an adopted cluster; keep engine: %s, or use pgbaton migrate"
                                                 .formatted(next.name(), engine),
+                                        List.of()));
+    }
+
+    /** Refuses a file that a running migration would overwrite. */
+    private static Optional<Refused> checkMigration(ClusterSnapshot keys) {
+        return keys.get(Migration.key(keys.cluster()))
+                .map(Versioned::value)
+                .filter(migration -> !migration.targetInControl())
+                .map(
+                        migration ->
+                                new Refused(
+                                        "cluster %s is left as it is, because a migration is in progress; complete it first: %s"
+                                                .formatted(
+                                                        keys.cluster(),
+                                                        Migration.command(
+                                                                keys.cluster(),
+                                                                migration.target())),
                                         List.of()));
     }
 

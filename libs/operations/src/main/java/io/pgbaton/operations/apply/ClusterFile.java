@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster file that is to be applied. Every cluster file must be stored through this class,
- * because {@link #check} ensures, among other things, that the nodes which a recovery needs remain
- * declared (docs/failover.md, I3).
+ * A cluster file that is to be applied. Every changed cluster file must be stored through this
+ * class, because {@link #check} ensures, among other things, that the nodes which a recovery needs
+ * remain declared (docs/failover.md, I3).
  */
 public final class ClusterFile {
 
@@ -67,7 +67,8 @@ public final class ClusterFile {
         return spec;
     }
 
-    String yaml() {
+    /** Returns the text in the form in which it is stored. */
+    public String yaml() {
         return yaml;
     }
 

@@ -31,6 +31,7 @@ public enum OperationType {
     SITE_ACK("site-ack"),
     APPLY("apply"),
     ADOPTION("adoption"),
+    MIGRATE("migrate"),
     CLUSTER_REMOVE("cluster-remove"),
     KEYS_RESTORE("keys-restore"),
     RECEIVER_REMOVE("receiver-remove"),

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a Patroni cluster according to its keys in etcd (patroni/dcs/__init__.py). pgbaton
- * never writes these keys.
+ * writes these keys only for a migration.
  *
  * @param leader the member that holds the leader key; null if none does
  * @param sync the standbys that may have to acknowledge a commit; empty if none must

@@ -1,13 +1,13 @@
 package io.pgbaton.operations.removal;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.operations.migration.Migration;
+import io.pgbaton.operations.requests.RunningOperations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,22 +16,27 @@ import java.util.List;
 final class RemovalBlockers {
 
     private final ClusterSnapshot keys;
-    private final Instant now;
+
     private final List<String> found = new ArrayList<>();
 
-    private RemovalBlockers(ClusterSnapshot keys, Instant now) {
+    private RemovalBlockers(ClusterSnapshot keys) {
         this.keys = keys;
-        this.now = now;
     }
 
     /** Returns one message for each blocker. */
     static List<String> find(Store store, ClusterSnapshot keys, ClusterSpec spec, Instant now) {
-        RemovalBlockers blockers = new RemovalBlockers(keys, now);
+        RemovalBlockers blockers = new RemovalBlockers(keys);
         if (spec.sites() != null) {
             blockers.found.add(
                     "the cluster has two sites; remove the second site first (docs/sites.md)");
         }
-        blockers.checkOperations(spec.name());
+        blockers.found.addAll(RunningOperations.find(keys, now));
+        Migration migration = keys.value(Migration.key(spec.name()));
+        if (migration != null && !migration.finished()) {
+            blockers.found.add(
+                    "a migration is in progress; see: "
+                            + Migration.command(spec.name(), migration.target()));
+        }
         Topology topology = keys.value(Key.topology(spec.name()));
         if (topology != null) {
             if (topology.pending() != null) {
@@ -40,34 +45,6 @@ final class RemovalBlockers {
             spec.pools().forEach(pool -> blockers.checkPool(store, pool, topology.epoch()));
         }
         return blockers.found;
-    }
-
-    private void checkOperations(String cluster) {
-        Journal journal = keys.value(Key.recovery(cluster));
-        if (journal != null && !journal.phase().terminal()) {
-            found.add("a failover or switchover is in progress");
-        }
-        if (keys.value(Key.suspicion(cluster)) != null) {
-            found.add("the primary is suspected to have failed, so the pools may be paused");
-        }
-        if (keys.value(Key.putBack(cluster)) != null) {
-            found.add("etcd's data may be outdated; recover it first (docs/etcd-lost.md)");
-        }
-        checkRequest(Key.switchover(cluster), "a switchover");
-        checkRequest(Key.failover(cluster), "a forced failover");
-        checkRequest(Key.restart(cluster), "a rolling restart");
-        checkRequest(Key.restoration(cluster), "an in-place restore");
-        checkRequest(Key.majorUpgrade(cluster), "a major upgrade");
-        checkRequest(Key.siteTake(cluster), "a site switchover or failover");
-    }
-
-    private void checkRequest(Key<? extends OperatorRequest> key, String operation) {
-        OperatorRequest request = keys.value(key);
-        if (request != null
-                && !request.hasEnded()
-                && (request.wasStarted() || !request.expired(now))) {
-            found.add(operation + " by " + request.author() + " is in progress");
-        }
     }
 
     private void checkPool(Store store, ClusterSpec.Pool pool, Epoch epoch) {

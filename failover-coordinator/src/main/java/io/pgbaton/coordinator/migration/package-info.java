@@ -1,0 +1,5 @@
+/** Moves a cluster between Patroni and pgbaton (docs/failover.md, "Migration"). */
+@NullMarked
+package io.pgbaton.coordinator.migration;
+
+import org.jspecify.annotations.NullMarked;

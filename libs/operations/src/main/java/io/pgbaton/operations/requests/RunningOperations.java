@@ -1,0 +1,60 @@
+package io.pgbaton.operations.requests;
+
+import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.Key;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds the operations during which pgbaton must keep managing a cluster in the same way. Performs
+ * no I/O.
+ */
+public final class RunningOperations {
+
+    private final ClusterSnapshot keys;
+    private final Instant now;
+    private final List<String> found = new ArrayList<>();
+
+    private RunningOperations(ClusterSnapshot keys, Instant now) {
+        this.keys = keys;
+        this.now = now;
+    }
+
+    /** Returns one message for each such operation. */
+    public static List<String> find(ClusterSnapshot keys, Instant now) {
+        RunningOperations operations = new RunningOperations(keys, now);
+        operations.checkOperations(keys.cluster());
+        return operations.found;
+    }
+
+    private void checkOperations(String cluster) {
+        Journal journal = keys.value(Key.recovery(cluster));
+        if (journal != null && !journal.phase().terminal()) {
+            found.add("a failover or switchover is in progress");
+        }
+        if (keys.value(Key.suspicion(cluster)) != null) {
+            found.add("the primary is suspected to have failed, so the pools may be paused");
+        }
+        if (keys.value(Key.putBack(cluster)) != null) {
+            found.add("etcd's data may be outdated; recover it first (docs/etcd-lost.md)");
+        }
+        checkRequest(Key.switchover(cluster), "a switchover");
+        checkRequest(Key.failover(cluster), "a forced failover");
+        checkRequest(Key.restart(cluster), "a rolling restart");
+        checkRequest(Key.restoration(cluster), "an in-place restore");
+        checkRequest(Key.majorUpgrade(cluster), "a major upgrade");
+        checkRequest(Key.siteTake(cluster), "a site switchover or failover");
+    }
+
+    private void checkRequest(Key<? extends OperatorRequest> key, String operation) {
+        OperatorRequest request = keys.value(key);
+        if (request != null
+                && !request.hasEnded()
+                && (request.wasStarted() || !request.expired(now))) {
+            found.add(operation + " by " + request.author() + " is in progress");
+        }
+    }
+}
