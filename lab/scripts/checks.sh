@@ -23,7 +23,7 @@ scripts() {
         "$copy/pgbaton" toolbox shellcheck --severity=warning --exclude=SC2034,SC2154 --external-sources \
             --source-path=SCRIPTDIR pgbaton lab/scripts/*.sh release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh} k8s/make-secrets k8s/images/* \
             pipelines/{common.sh,get-command,check,apply,wait,measure,approved} \
-            ansible/roles/written/files/write.sh packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
+            ansible/roles/*/files/*.sh packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
             share/pgbaton-archive
 }
 

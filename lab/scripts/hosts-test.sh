@@ -126,6 +126,37 @@ case_patroni() {
         --args='! ls -l /proc/$(head -n 1 /var/lib/postgresql/17/main/postmaster.pid)/exe | grep deleted' >"$log" 2>&1 </dev/null || fail "a server is still running the old PostgreSQL executable"
 }
 
+postmasters() {
+    local name
+    for name in db1 db2 db3; do pgbaton hosts sh "$name" head -n 1 /var/lib/postgresql/17/main/postmaster.pid; done
+}
+
+# migrate ENGINE: runs the playbook while clients write. No statement may fail, and no server may restart.
+migrate() {
+    local before
+    step "migrating to the engine $1 while clients write"
+    before=$(postmasters)
+    begin_load 6432
+    playbook migrate --extra-vars "pgbaton_engine=$1"
+    end_load
+    [[ $(postmasters) == "$before" ]] || fail "the migration restarted PostgreSQL"
+}
+
+two_standbys() { (($(sql "select count(*) from pg_stat_replication where application_name like 'db_'") == 2)); }
+
+case_migration() {
+    local few='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}'
+    make_cluster --extra-vars pgbaton_engine=patroni
+    migrate streaming
+    step "switching over, after which PostgreSQL's own unit must restart the old primary as a standby"
+    await "a switchover succeeds" pgbaton hosts sh db1 pgbaton switchover
+    await "both standbys stream" two_standbys
+    migrate patroni
+    step "powering off the primary's host under Patroni"
+    sql 'truncate written'
+    lose_primary_under_load
+}
+
 case_repmgr() { take_over repmgr; }
 
 case_streaming() { take_over nobody; }
@@ -357,7 +388,7 @@ trap 'pgbaton hosts down' EXIT
 mkdir -p "$here/target"
 (($#)) || set -- site
 for name in "$@"; do
-    declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: site, upkeep, patroni, repmgr, streaming, regions, names, watchdog, watchdog-upkeep"
+    declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: site, upkeep, patroni, migration, repmgr, streaming, regions, names, watchdog, watchdog-upkeep"
     if [[ $name == regions ]]; then pgbaton hosts up 3 80ms; else pgbaton hosts up 3; fi
     "case_$name"
     pgbaton hosts down

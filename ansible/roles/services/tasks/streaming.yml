@@ -1,12 +1,7 @@
 ---
 # From now on, "pgbaton node prepare" runs before each start of PostgreSQL, so that an old primary comes back as a standby.
-- name: Run pgbaton node prepare before each start of PostgreSQL
-  ansible.builtin.include_role:
-    name: pgbaton.cluster.written
-  vars:
-    written_path: "/etc/systemd/system/{{ services_postgres }}.d/pgbaton.conf"
-    written_text: "{{ lookup('ansible.builtin.template', 'postgresql.conf.j2') }}"
-    written_notify: Reload systemd
+- name: Add pgbaton node prepare to PostgreSQL's unit
+  ansible.builtin.import_tasks: prepare.yml
 
 - name: Set up a new host as a standby
   when: not postgres_has_data.stat.exists and postgres_led

@@ -1,0 +1,5 @@
+---
+argument_specs:
+  main:
+    short_description: Migrate a cluster between Patroni and pgbaton
+    options: {}
