@@ -33,6 +33,7 @@ final class CheckText {
             parts.add("No problems were found.");
         }
         parts.add(wrapped("", BEYOND));
+        parts.add(wrapped("", "Next step: " + NextStep.of(report)));
         return String.join("\n\n", parts);
     }
 

@@ -19,7 +19,7 @@ record NoManager() implements FailoverManager {
         notes.add(
                 ReadinessFinding.weak(
                         ReadinessFinding.CLUSTER,
-                        "no failover manager was detected; if there is none, writes stop until a standby is promoted by hand: install one, such as pgbaton"));
+                        "no failover manager was detected; if there is none, writes stop until a standby is promoted by hand: install one"));
         notes.unknown(
                 ReadinessFinding.CLUSTER,
                 "whether a failover manager is running that leaves no trace in the database, such as Pacemaker, pgpool-II or a script: check the hosts");
