@@ -30,13 +30,16 @@ final class WalGOutput {
      */
     private static final String ENDED = "got *pgproto3.ErrorResponse";
 
+    /** WAL-G's message when PostgreSQL sends a warning, as it does for a wrong page checksum. */
+    private static final String WARNED = "got *pgproto3.NoticeResponse";
+
     private WalGOutput() {}
 
     /** Returns a WAL-G error as one line, with added advice if the error hides the cause. */
     static String readableError(String error) {
         String line = error.strip().replaceAll("\\s+", " ") + " (WAL-G)";
-        return line.contains(ENDED)
-                ? "PostgreSQL aborted the backup; see its server log for the cause."
+        return line.contains(ENDED) || line.contains(WARNED)
+                ? "PostgreSQL reported a problem during the backup; see its server log for the cause."
                         + " If pages are damaged, check the disk, run pgbaton switchover, and back up the new primary; "
                         + line
                 : line;

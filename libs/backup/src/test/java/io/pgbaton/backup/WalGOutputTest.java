@@ -33,8 +33,12 @@ class WalGOutputTest {
                         WalGOutput.readableError(
                                 "expect command_complete,\n  got *pgproto3.ErrorResponse"))
                 .startsWith(
-                        "PostgreSQL aborted the backup; see its server log for the cause. If pages are damaged")
+                        "PostgreSQL reported a problem during the backup; see its server log for the cause. If pages are damaged")
                 .endsWith("expect command_complete, got *pgproto3.ErrorResponse (WAL-G)");
+        assertThat(
+                        WalGOutput.readableError(
+                                "expect command_complete, got *pgproto3.NoticeResponse"))
+                .contains("If pages are damaged");
         assertThat(WalGOutput.readableError("no such bucket")).isEqualTo("no such bucket (WAL-G)");
     }
 
