@@ -4,6 +4,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabMigration;
+import io.pgbaton.lab.cluster.LabPools;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.lab.host.Await;
@@ -100,6 +101,7 @@ final class MigrationDemo {
             awaitWrites(load);
             long began = System.nanoTime();
             Screen.show(command.get());
+            LabPools.awaitSettled(lab);
             awaitWrites(load);
             LoadReport report = load.report(began);
             load.stop();

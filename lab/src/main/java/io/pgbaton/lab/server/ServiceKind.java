@@ -40,7 +40,7 @@ public enum ServiceKind {
      *
      * @param index the instance's number, starting at 1
      */
-    String address(int index) {
+    public String address(int index) {
         return network + index;
     }
 

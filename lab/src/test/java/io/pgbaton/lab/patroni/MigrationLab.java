@@ -13,6 +13,7 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.LabMigration;
+import io.pgbaton.lab.cluster.LabPools;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.load.LoadClient;
@@ -54,7 +55,7 @@ final class MigrationLab {
                     .withoutPools(3)
                     .coordinators(2)
                     .pgbouncer(true)
-                    .configurators(1)
+                    .configurators(2)
                     .with(Extra.PATRONI)
                     .start();
     final LabMigration commands = new LabMigration(lab);
@@ -218,7 +219,12 @@ final class MigrationLab {
      */
     void withoutDisruption(Runnable action) {
         List<String> starts = onAllNodes("select pg_postmaster_start_time()");
-        LoadReport report = withoutLoss(action);
+        LoadReport report =
+                withoutLoss(
+                        () -> {
+                            action.run();
+                            LabPools.awaitSettled(lab);
+                        });
         assertThat(report.flawless()).as("%s", report).isTrue();
         assertThat(onAllNodes("select pg_postmaster_start_time()")).isEqualTo(starts);
     }

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Suspicion;
@@ -28,6 +30,7 @@ import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.RecordsAotCaches;
 import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.cluster.LabPools;
 import io.pgbaton.lab.server.Secrets.Role;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
@@ -40,6 +43,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
@@ -104,6 +108,15 @@ class PoolConfiguratorIT {
     void serveFromPg1() {
         seal("pg1");
         soon(() -> assertThat(server()).isEqualTo(address("pg1")));
+    }
+
+    /** Waits for the reload of the current epoch, which would undo a {@code SET} on the console. */
+    private static void awaitDeferredReload() {
+        soon(
+                () ->
+                        assertThat(Files.readString(lab.pgbouncer().fragment()))
+                                .contains("epoch=" + epoch));
+        LabPools.awaitSettled(lab);
     }
 
     @Test
@@ -178,6 +191,52 @@ class PoolConfiguratorIT {
         // Then
         assertThat(queued.get(10, TimeUnit.SECONDS)).isEqualTo(address("pg2"));
         remove(Key.recovery(CLUSTER));
+    }
+
+    /** PgBouncer counts an interrupted server login as failed, and then rejects clients. */
+    @Test
+    void shouldLoadANewConnectQueryWithoutInterruptingAServerLogin() throws Exception {
+        // Given
+        awaitDeferredReload();
+        Path log = lab.run().log(lab.pgbouncer().name());
+        delayLogins(1);
+        console("RECONNECT orders", "paused");
+        int logged = Files.readString(log).length();
+        try {
+            CompletableFuture<String> client =
+                    CompletableFuture.supplyAsync(this::server, Thread::startVirtualThread);
+            await().until(() -> client.isDone() || console("SHOW POOLS", "sv_login").contains("1"));
+
+            // When
+            NodeIdentity primary =
+                    new NodeIdentity(address("pg1"), 5432, null, "a test", Instant.now());
+            put(Key.identities(CLUSTER), new Identities(null, Map.of("pg1", primary)));
+
+            // Then
+            soon(
+                    () ->
+                            assertThat(Files.readString(log).substring(logged))
+                                    .contains("RELOAD command"));
+            assertThat(Files.readString(lab.pgbouncer().fragment())).contains("connect_query");
+            assertThat(Files.readString(log).substring(logged))
+                    .doesNotContain("connect string changed");
+            assertThat(client.get(30, TimeUnit.SECONDS)).isEqualTo(address("pg1"));
+        } finally {
+            delayLogins(0);
+            remove(Key.identities(CLUSTER));
+            soon(
+                    () ->
+                            assertThat(Files.readString(lab.pgbouncer().fragment()))
+                                    .doesNotContain("connect_query"));
+        }
+    }
+
+    private static void delayLogins(int seconds) {
+        lab.node("pg1")
+                .asSuperuser(
+                        "alter system set pre_auth_delay = "
+                                + seconds
+                                + ";\nselect pg_reload_conf();\n");
     }
 
     @Test
@@ -260,6 +319,7 @@ class PoolConfiguratorIT {
     @Test
     void shouldNotWaitForClientsInSessionMode() throws Exception {
         // Given
+        awaitDeferredReload();
         console("SET pool_mode = 'session'", "paused");
         Epoch next = new Epoch(epoch + 1);
         try (Connection connection = lab.pgbouncer().connect(new Properties());

@@ -17,6 +17,9 @@ public sealed interface PgBouncerAction {
     /** Makes PgBouncer reload its configuration files. */
     record Reload() implements PgBouncerAction {}
 
+    /** Makes PgBouncer reload its configuration files when that interrupts no server login. */
+    record DeferredReload() implements PgBouncerAction {}
+
     /** Resumes a paused database. */
     record Resume(String database) implements PgBouncerAction {}
 

@@ -91,7 +91,10 @@ public record PgBouncerPlan(
         }
         if (!look.fragment().equals(fragment().text())) {
             actions.add(new PgBouncerAction.WriteFragment(fragment()));
-            actions.add(new PgBouncerAction.Reload());
+            actions.add(
+                    led && !queue
+                            ? new PgBouncerAction.DeferredReload()
+                            : new PgBouncerAction.Reload());
             return actions;
         }
         if (!led) {

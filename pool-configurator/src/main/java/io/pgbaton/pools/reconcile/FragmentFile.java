@@ -1,7 +1,9 @@
 package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.pools.domain.Fragment;
+import java.io.Closeable;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** The file that {@code pgbouncer.ini} includes. */
 public interface FragmentFile extends AutoCloseable {
@@ -20,6 +22,14 @@ public interface FragmentFile extends AutoCloseable {
 
     /** Makes the last replacement durable, so that it survives a crash. */
     void syncDirectory() throws IOException;
+
+    /**
+     * Takes the lock that serializes the deferred commands of the configurators that share this
+     * file. It is independent of {@link #replace}, so its holder cannot delay a failover.
+     *
+     * @return null if another configurator holds the lock
+     */
+    @Nullable Closeable tryLockRenewal() throws IOException;
 
     /** Deletes the temporary file that an unfinished {@link #replace} may have left. */
     @Override

@@ -36,7 +36,7 @@ final class LoginParameterReset {
         this.clock = clock;
     }
 
-    /** Returns the databases that need a {@code RECONNECT} now. */
+    /** Returns the databases that need a {@code RECONNECT}. */
     List<String> databasesToReconnect(List<String> databases, List<PoolUse> pools) {
         List<String> due = new ArrayList<>();
         for (String database : databases) {
@@ -56,7 +56,7 @@ final class LoginParameterReset {
             if (first && unused(own)) {
                 pending.add(database);
             }
-            if (loginsComplete(own) && pending.remove(database)) {
+            if (own.stream().anyMatch(PoolUse::connected) && pending.remove(database)) {
                 due.add(database);
             }
         }
@@ -65,12 +65,11 @@ final class LoginParameterReset {
     }
 
     /**
-     * Returns whether a server connection exists and none is logging in. {@code RECONNECT} aborts a
-     * server login in progress, which can fail a client's statement.
+     * Records that the pool has no {@code connect_query}, so that no earlier login can have failed
+     * because of it.
      */
-    private static boolean loginsComplete(List<PoolUse> pools) {
-        return pools.stream().anyMatch(PoolUse::connected)
-                && pools.stream().allMatch(pool -> pool.loggingIn() == 0);
+    void noCheckInstalled() {
+        first = false;
     }
 
     /**

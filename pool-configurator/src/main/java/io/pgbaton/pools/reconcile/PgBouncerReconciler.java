@@ -1,8 +1,8 @@
 package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.PrimaryCheck;
 import io.pgbaton.pools.domain.DatabaseState;
+import io.pgbaton.pools.domain.PauseReason;
 import io.pgbaton.pools.domain.PgBouncerAction;
 import io.pgbaton.pools.domain.PgBouncerPlan;
 import io.pgbaton.pools.domain.PgBouncerSnapshot;
@@ -10,10 +10,10 @@ import io.pgbaton.pools.domain.PoolDeclaration;
 import io.pgbaton.pools.domain.Target;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles a PgBouncer by checking its state, planning and acting, until no action is left. A new
- * pause is sent before the first check, because pausing is always safe and clients may meanwhile be
- * reaching a dead primary.
+ * pause is sent before the first check, because clients may meanwhile be reaching a dead primary.
  */
 final class PgBouncerReconciler implements PoolReconciler {
 
@@ -32,20 +31,25 @@ final class PgBouncerReconciler implements PoolReconciler {
     private static final Duration PAUSE_ANSWER = Duration.ofMillis(20);
     private static final int LOOKS = 8;
 
+    /**
+     * How long the pause of a switchover waits for server logins. The wait is part of the drain
+     * timeout.
+     */
+    private static final Duration LOGIN_WAIT = Duration.ofMillis(500);
+
     private final PoolIdentity identity;
     private final PoolAccess.OfPgBouncer pgbouncer;
     private final PoolReporter reporter;
     private final LastCheck last;
     private final Runnable paused;
     private final ManualPauses byHand;
-    private final LoginParameterReset welcome;
+    private final ConnectionRenewal renewal;
+    private final InstantSource clock;
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
 
-    /**
-     * The primary check that the include file contained when this process last reloaded PgBouncer.
-     */
-    private @Nullable PrimaryCheck loaded;
+    /** The time at which a pause that has not been sent yet was requested. */
+    private @Nullable Instant pauseRequested;
 
     /**
      * Creates a reconciler for one PgBouncer.
@@ -65,7 +69,8 @@ final class PgBouncerReconciler implements PoolReconciler {
         this.reporter = reporter;
         this.last = last;
         this.paused = paused;
-        this.welcome = new LoginParameterReset(clock);
+        this.clock = clock;
+        this.renewal = new ConnectionRenewal(identity, pgbouncer, clock);
         this.byHand = new ManualPauses(pgbouncer.maintenance(), clock);
     }
 
@@ -82,6 +87,7 @@ final class PgBouncerReconciler implements PoolReconciler {
             return Outcome.RESTART;
         }
         List<String> databases = identity.spec().databases();
+        renewal.declare(target.check());
         byHand.refreshIfPending();
         if (queue) {
             byHand.recordConfiguratorPause();
@@ -89,10 +95,20 @@ final class PgBouncerReconciler implements PoolReconciler {
         PgBouncerPlan plan =
                 new PgBouncerPlan(identity.cluster(), target, databases, queue, byHand.names());
         last.settled(plan.equals(verified) && last.settled());
-        if (newPause && plan.refusal(seen, pgbouncer.fragment().read()).isEmpty()) {
+        if (newPause) {
+            pauseRequested = clock.instant();
+        }
+        if (queue
+                && pauseRequested != null
+                && plan.refusal(seen, pgbouncer.fragment().read()).isEmpty()) {
+            if (waitsForLogins(declaration, pauseRequested)) {
+                return Outcome.UNDERWAY;
+            }
+            pauseRequested = null;
             pgbouncer.console().pause(databases, PAUSE_ANSWER);
             paused.run();
         }
+        pauseRequested = null;
         for (int i = 0; i < LOOKS; i++) {
             boolean asItWas = i == 0 && plan.equals(verified);
             PgBouncerSnapshot look = look();
@@ -112,10 +128,7 @@ final class PgBouncerReconciler implements PoolReconciler {
                         d -> reporter.drifted(plan.target().epoch(), plan.expectation(), d));
             }
             if (actions.isEmpty()) {
-                reloadIfCheckNotLoaded(target);
-                if (!queue && target.check() != null) {
-                    resetWelcome(databases);
-                }
+                renewal.advance(queue);
                 byHand.clearPending();
                 return verified(plan);
             }
@@ -127,9 +140,6 @@ final class PgBouncerReconciler implements PoolReconciler {
             last.settled(false);
             for (PgBouncerAction action : actions) {
                 perform(action);
-                if (action instanceof PgBouncerAction.Reload) {
-                    loaded = target.check();
-                }
             }
             if (overtaken.getAsBoolean()) {
                 return Outcome.RESTART;
@@ -139,25 +149,22 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     /**
-     * Reloads PgBouncer unless this process has already loaded the target's check. The console does
-     * not show {@code connect_query}, and a configurator that wrote the include file may have
-     * stopped before reloading.
+     * Returns whether a planned pause has to wait. {@code PAUSE} interrupts server logins, and
+     * PgBouncer then rejects the clients that arrive just after {@code RESUME} (decision 0141).
      */
-    private void reloadIfCheckNotLoaded(Target target) throws ConsoleFailure {
-        if (!Objects.equals(loaded, target.check())) {
-            pgbouncer.console().reload();
-            loaded = target.check();
-        }
+    private boolean waitsForLogins(PoolDeclaration declaration, Instant since)
+            throws ConsoleFailure {
+        return declaration.pauseReason() instanceof PauseReason.Recovering recovering
+                && recovering.planned()
+                && clock.instant().isBefore(since.plus(LOGIN_WAIT))
+                && pgbouncer.console().pools().stream()
+                        .filter(pool -> identity.spec().databases().contains(pool.database()))
+                        .anyMatch(pool -> pool.loggingIn() > 0);
     }
 
-    private void resetWelcome(List<String> databases) throws ConsoleFailure {
-        for (String database :
-                welcome.databasesToReconnect(databases, pgbouncer.console().pools())) {
-            LOG.infof(
-                    "sending RECONNECT to clear the parameters of failed server logins %s database=%s",
-                    identity, database);
-            pgbouncer.console().reconnect(database);
-        }
+    @Override
+    public boolean hasDeferredCommand() {
+        return renewal.isWaiting();
     }
 
     @Override
@@ -253,7 +260,7 @@ final class PgBouncerReconciler implements PoolReconciler {
 
     private Outcome verified(PgBouncerPlan plan) {
         verified = plan;
-        last.settled(true);
+        last.settled(!renewal.isWaiting());
         if (unhardened) {
             unhardened = false;
             reporter.runLater(this::harden);
@@ -268,7 +275,8 @@ final class PgBouncerReconciler implements PoolReconciler {
                     pgbouncer.console().pause(List.of(pause.database()), PAUSE_ANSWER);
             case PgBouncerAction.WriteFragment write ->
                     unhardened |= pgbouncer.fragment().replace(write.fragment());
-            case PgBouncerAction.Reload reload -> pgbouncer.console().reload();
+            case PgBouncerAction.Reload reload -> renewal.reloadNow();
+            case PgBouncerAction.DeferredReload reload -> renewal.scheduleReload();
             case PgBouncerAction.Resume resume -> pgbouncer.console().resume(resume.database());
             case PgBouncerAction.KillConnections cut -> {
                 LOG.infof(

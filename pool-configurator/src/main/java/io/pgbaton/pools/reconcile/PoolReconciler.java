@@ -14,11 +14,11 @@ interface PoolReconciler extends AutoCloseable {
 
     /** The result of one reconciliation run. */
     enum Outcome {
-        /** The pool matches its declared state. */
+        /** The pool routes or queues its clients as declared. */
         SETTLED,
         /** The declaration changed during the run, so the next run should start immediately. */
         RESTART,
-        /** A command has been sent, but has not taken effect yet. */
+        /** A command is about to be sent, or has not taken effect yet. */
         UNDERWAY,
         /**
          * The state is unclear, because another configurator may have seen a change first or may be
@@ -68,6 +68,11 @@ interface PoolReconciler extends AutoCloseable {
 
     /** Returns whether the pool's clients are queued and no transaction is running. */
     default boolean isDrained() {
+        return false;
+    }
+
+    /** Returns whether a command that does not affect routing waits for a suitable moment. */
+    default boolean hasDeferredCommand() {
         return false;
     }
 

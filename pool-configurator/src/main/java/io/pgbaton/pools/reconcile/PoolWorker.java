@@ -49,6 +49,9 @@ public final class PoolWorker implements AutoCloseable {
     /** The polling interval while a command to reroute the pool has not taken effect yet. */
     private static final Duration UNTIL_THERE = Duration.ofMillis(20);
 
+    /** The polling interval while a command waits for a moment without server logins. */
+    private static final Duration UNTIL_NO_LOGINS = Duration.ofMillis(250);
+
     private final PoolIdentity identity;
     private final PoolPorts ports;
     private final Duration bound;
@@ -276,7 +279,7 @@ public final class PoolWorker implements AutoCloseable {
             Duration left = Duration.between(now, paused.until());
             return left.isNegative() ? Duration.ZERO : left;
         }
-        return interval;
+        return reconciler.hasDeferredCommand() ? UNTIL_NO_LOGINS : interval;
     }
 
     /**

@@ -168,6 +168,7 @@ class PgBouncerPlanProperties {
                 case PgBouncerAction.Resume r -> paused.put(r.database(), false);
                 case PgBouncerAction.WriteFragment w -> fragment = w.fragment().text();
                 case PgBouncerAction.Reload r -> reload();
+                case PgBouncerAction.DeferredReload r -> {}
                 case PgBouncerAction.KillConnections c -> servers.removeAll(c.servers());
                 case PgBouncerAction.Refuse r -> throw new AssertionError(r.reason());
             }

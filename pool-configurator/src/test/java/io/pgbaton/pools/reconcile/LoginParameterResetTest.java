@@ -22,7 +22,7 @@ class LoginParameterResetTest {
         assertThat(after(1, STARVED)).isEmpty();
         assertThat(after(60, STARVED)).isEmpty();
         assertThat(after(1, EMPTY)).isEmpty();
-        assertThat(after(1, new PoolUse("orders", 0, 0, 1, 1))).isEmpty();
+
         assertThat(after(1, IDLE)).containsExactly("orders");
         assertThat(after(1, IDLE)).isEmpty();
     }

@@ -3,7 +3,6 @@ package io.pgbaton.pools.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.PoolDrifted;
 import io.pgbaton.pools.Declarations;
 import io.pgbaton.pools.domain.PoolDeclaration;
@@ -32,7 +31,7 @@ class ManualPausesTest {
 
     @BeforeEach
     void serve() throws Exception {
-        reconciler = reconciler();
+        reconciler = fixture.reconciler(() -> now);
         look(AT_1, false, 1);
     }
 
@@ -111,7 +110,7 @@ class ManualPausesTest {
         fixture.maintenance.replace(Set.of("bills"));
 
         // When
-        reconciler = reconciler();
+        reconciler = fixture.reconciler(() -> now);
         look(AT_1, false, 50);
 
         // Then
@@ -124,23 +123,5 @@ class ManualPausesTest {
             reconciler.run(declared, queue, queue && i == 0, Epoch.NONE, () -> false);
             now = now.plus(LOOK);
         }
-    }
-
-    private PgBouncerReconciler reconciler() {
-        ClusterSpec spec = Declarations.SPEC;
-        PoolIdentity identity = PoolIdentity.of(spec, spec.pools().getFirst());
-        PoolAccess.OfPgBouncer access =
-                new PoolAccess.OfPgBouncer(
-                        fixture.pgbouncer.console(),
-                        fixture.pgbouncer.fragment(),
-                        Set::of,
-                        fixture.maintenance);
-        return new PgBouncerReconciler(
-                identity,
-                access,
-                () -> now,
-                new PoolReporter(identity, fixture.ports(access, () -> now)),
-                new LastCheck(() -> now),
-                () -> {});
     }
 }

@@ -4,6 +4,7 @@ import io.pgbaton.pools.domain.DatabaseState;
 import io.pgbaton.pools.domain.Fragment;
 import io.pgbaton.pools.domain.PoolUse;
 import io.pgbaton.pools.domain.ServerConnection;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory PgBouncer with its include file, shared by any number of consoles. It tracks the
@@ -31,6 +33,8 @@ final class MemoryPgBouncer {
     private boolean deaf;
     private boolean inTransaction;
     private int reloads;
+    private boolean renewalLocked;
+    private List<PoolUse> pools = List.of();
     private int jitterMicros;
 
     synchronized void jitter(int micros) {
@@ -70,6 +74,10 @@ final class MemoryPgBouncer {
         load();
     }
 
+    synchronized void pools(PoolUse... rows) {
+        pools = List.of(rows);
+    }
+
     synchronized void pauseByHand(String database) {
         paused.add(database);
     }
@@ -96,6 +104,10 @@ final class MemoryPgBouncer {
 
     synchronized int reloads() {
         return reloads;
+    }
+
+    private synchronized void unlockRenewal() {
+        renewalLocked = false;
     }
 
     private void load() {
@@ -171,7 +183,9 @@ final class MemoryPgBouncer {
 
             @Override
             public List<PoolUse> pools() {
-                return List.of();
+                synchronized (MemoryPgBouncer.this) {
+                    return pools;
+                }
             }
 
             @Override
@@ -244,6 +258,17 @@ final class MemoryPgBouncer {
                     file = fragment.text();
                     log.add("write " + file.lines().findFirst().orElse(""));
                     return true;
+                }
+            }
+
+            @Override
+            public @Nullable Closeable tryLockRenewal() {
+                synchronized (MemoryPgBouncer.this) {
+                    if (renewalLocked) {
+                        return null;
+                    }
+                    renewalLocked = true;
+                    return MemoryPgBouncer.this::unlockRenewal;
                 }
             }
 

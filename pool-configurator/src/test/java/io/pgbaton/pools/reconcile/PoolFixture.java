@@ -54,6 +54,20 @@ final class PoolFixture implements AutoCloseable {
         this.bound = bound;
     }
 
+    /** Returns a PgBouncer reconciler that the test runs itself, without a worker. */
+    PgBouncerReconciler reconciler(InstantSource clock) {
+        PoolAccess.OfPgBouncer access =
+                new PoolAccess.OfPgBouncer(
+                        pgbouncer.console(), pgbouncer.fragment(), Set::of, maintenance);
+        return new PgBouncerReconciler(
+                Declarations.POOL,
+                access,
+                clock,
+                new PoolReporter(Declarations.POOL, ports(access, clock)),
+                new LastCheck(clock),
+                () -> {});
+    }
+
     PoolWorker worker() {
         return before(null);
     }

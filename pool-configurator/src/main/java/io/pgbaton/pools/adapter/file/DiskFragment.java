@@ -2,6 +2,7 @@ package io.pgbaton.pools.adapter.file;
 
 import io.pgbaton.pools.domain.Fragment;
 import io.pgbaton.pools.reconcile.FragmentFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,6 +18,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores PgBouncer's include file on disk. The file is replaced by writing a temporary file in the
@@ -68,6 +70,16 @@ public final class DiskFragment implements FragmentFile {
             return true;
         } catch (FileSystemException e) {
             throw explained("replace", e);
+        }
+    }
+
+    @Override
+    public @Nullable Closeable tryLockRenewal() throws IOException {
+        try {
+            return FragmentLock.tryTake(
+                    file.resolveSibling("." + file.getFileName() + ".renewal.lock"));
+        } catch (FileSystemException e) {
+            throw explained("lock", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.pools.adapter.file;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -7,14 +8,15 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A file lock that serializes the configurators of one host while they check and replace an include
- * file, so that a delayed configurator never overwrites a higher epoch with a lower one (I7). The
- * kernel releases the lock when its holder dies. The lock file is never deleted, because two
- * processes could then lock different files of the same name.
+ * A file lock that serializes the configurators of one host. They hold one while they check and
+ * replace an include file, so that a delayed configurator never overwrites a higher epoch with a
+ * lower one (I7). The kernel releases the lock when its holder dies. The lock file is never
+ * deleted, because two processes could then lock different files of the same name.
  */
-record FragmentLock(FileChannel channel) implements AutoCloseable {
+record FragmentLock(FileChannel channel) implements Closeable {
 
     private static final Duration PATIENCE = Duration.ofMillis(300);
 
@@ -27,36 +29,41 @@ record FragmentLock(FileChannel channel) implements AutoCloseable {
      */
     static FragmentLock take(Path file) throws IOException {
         Path path = file.resolveSibling("." + file.getFileName() + ".lock");
-        FileChannel channel =
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
-            long end = System.nanoTime() + PATIENCE.toNanos();
-            while (!locked(channel)) {
-                if (System.nanoTime() > end) {
-                    throw new IOException(
-                            "timed out waiting for another process to release the lock "
-                                    + path
-                                    + "; check whether a pool-configurator is frozen");
-                }
-                Thread.sleep(1);
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            FragmentLock lock = tryTake(path);
+            if (lock != null) {
+                return lock;
             }
-            return new FragmentLock(channel);
-        } catch (InterruptedException e) {
-            channel.close();
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + path, e);
-        } catch (IOException e) {
-            channel.close();
-            throw e;
+            if (System.nanoTime() > end) {
+                throw new IOException(
+                        "timed out waiting for another process to release the lock "
+                                + path
+                                + "; check whether a pool-configurator is frozen");
+            }
+            try {
+                Thread.sleep(1);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("interrupted while waiting for " + path, e);
+            }
         }
     }
 
-    private static boolean locked(FileChannel channel) throws IOException {
+    /** Locks the given lock file, or returns null if it is already locked. */
+    static @Nullable FragmentLock tryTake(Path path) throws IOException {
+        FileChannel channel =
+                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock lock = null;
         try {
-            FileLock lock = channel.tryLock();
-            return lock != null;
+            lock = channel.tryLock();
+            return lock == null ? null : new FragmentLock(channel);
         } catch (OverlappingFileLockException e) {
-            return false;
+            return null;
+        } finally {
+            if (lock == null) {
+                channel.close();
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.pools.domain.Fragment;
 import io.pgbaton.pools.domain.Target;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,20 @@ class DiskFragmentTest {
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("Free disk space, or give this service's user write access");
         assertThat(disk.read()).isEqualTo(fragment(1).text());
+    }
+
+    @Test
+    void shouldGiveTheRenewalLockToOneConfiguratorWithoutBlockingAReplacement() throws Exception {
+        Path file = folder.resolve("pools.ini");
+        DiskFragment other = new DiskFragment(file, "b");
+        try (Closeable lock = new DiskFragment(file, "a").tryLockRenewal()) {
+            assertThat(lock).isNotNull();
+            assertThat(other.tryLockRenewal()).isNull();
+            assertThat(other.replace(fragment(1))).isTrue();
+        }
+        try (Closeable lock = other.tryLockRenewal()) {
+            assertThat(lock).isNotNull();
+        }
     }
 
     @Test
