@@ -257,15 +257,14 @@ public class Coordinator {
     }
 
     private void answered(
-            String vantage,
-            @Nullable Instant clock,
-            long askedNanos,
-            List<NodeObserved> nodes,
-            List<PoolObserved> seen) {
-        seen.forEach(pool -> pools(pool.cluster()).add(pool));
+            String vantage, @Nullable Instant clock, long askedNanos, MonitorClient.Answer answer) {
+        answer.pools().forEach(pool -> pools(pool.cluster()).add(pool));
         Map<String, List<NodeObserved>> byCluster =
-                nodes.stream().collect(Collectors.groupingBy(NodeObserved::cluster));
+                answer.nodes().stream().collect(Collectors.groupingBy(NodeObserved::cluster));
         for (String cluster : decidedClusters()) {
+            if (Boolean.TRUE.equals(answer.overloaded())) {
+                evidence(cluster).recordOverload(vantage);
+            }
             evidence(cluster)
                     .addPollResponse(
                             vantage, clock, askedNanos, byCluster.getOrDefault(cluster, List.of()));

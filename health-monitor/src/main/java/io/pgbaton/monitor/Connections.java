@@ -20,8 +20,10 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The production implementation of {@link ExternalServices}: PostgreSQL through Vert.x, etcd and
@@ -32,8 +34,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 class Connections implements ExternalServices {
 
     /**
-     * The total time allowed for a login to a busy server. Starting a new login for each of four
-     * probes per second would keep the server busy.
+     * The total time allowed for a login to a busy server. Starting a new login after each timeout
+     * would keep the server busy.
      */
     private static final Duration LOGIN = Duration.ofSeconds(3);
 
@@ -55,6 +57,13 @@ class Connections implements ExternalServices {
     @Override
     public NodeDialer dialer() {
         return new PgDialer(vertx, LOGIN);
+    }
+
+    @Override
+    public void awaitEventLoop() {
+        CompletableFuture<@Nullable Void> ran = new CompletableFuture<>();
+        vertx.runOnContext(ran::complete);
+        ran.join();
     }
 
     @Override

@@ -14,6 +14,9 @@ interface ExternalServices {
 
     NodeDialer dialer();
 
+    /** Returns once an event loop of the {@linkplain #dialer dialer} has run a task. */
+    void awaitEventLoop();
+
     /** Connects to etcd, without waiting to see whether a quorum responds. */
     Store connectStore();
 

@@ -71,4 +71,12 @@ class HealthChecks {
             return response.build();
         };
     }
+
+    /** Reports at {@code /q/health/well} whether the monitor itself gets enough CPU time. */
+    @Produces
+    @Wellness
+    HealthCheck notOverloaded() {
+        return () ->
+                HealthCheckResponse.named("not overloaded").status(!monitor.isOverloaded()).build();
+    }
 }

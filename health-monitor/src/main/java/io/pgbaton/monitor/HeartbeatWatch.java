@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.monitor.adapter.postgres.HeartbeatWriter;
 import io.pgbaton.monitor.domain.Cadence;
 import io.pgbaton.monitor.domain.HeartbeatResult;
@@ -78,12 +79,18 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
     private void write(HeartbeatTarget to) {
         String node = to.address().node();
         long sent = context.clock().nanos();
+        long stalled = context.clock().stalledNanos();
         HeartbeatResult result =
                 writer.write(
                         to.address(),
                         context.settings().heartbeatLogin(to.login()),
                         to.epoch(),
                         context.clock().now());
+        if (result.outcome() == HeartbeatOutcome.UNANSWERED
+                && context.clock().mayHaveCausedTimeout(stalled, WatchSettings.COMMIT_TIMEOUT)) {
+            run = null;
+            return;
+        }
         long ended = context.clock().nanos();
         @Nullable HeartbeatRun before = run;
         run = HeartbeatRun.after(before, node, to.epoch().number(), result, sent, ended);

@@ -65,6 +65,7 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
         NodeAddress address = to.address();
         ProbeOutcome outcome = ProbeOutcome.ANSWERED;
         String detail = null;
+        long stalled = context.clock().stalledNanos();
         try {
             context.dialer()
                     .connect(
@@ -73,7 +74,10 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
                             WatchSettings.LOGIN_TIMEOUT)
                     .close();
         } catch (NodeException e) {
-            if (!(ProbeResult.of(e) instanceof ProbeResult.Failed failed)) {
+            if (!(ProbeResult.of(e) instanceof ProbeResult.Failed failed)
+                    || (e.kind() == NodeException.Kind.SILENT
+                            && context.clock()
+                                    .mayHaveCausedTimeout(stalled, WatchSettings.LOGIN_TIMEOUT))) {
                 run = null;
                 return;
             }

@@ -53,7 +53,7 @@ public interface MonitorConfig {
 
         /**
          * Returns the timeout for a connection attempt or a query, after which the probe's outcome
-         * is {@code SILENT}.
+         * is {@code SILENT}. The monitor continues to wait for the answer.
          */
         @WithDefault("400ms")
         Duration timeout();

@@ -11,6 +11,7 @@ import io.pgbaton.cluster.store.Store.StoreHealth;
 import io.pgbaton.http.HttpConfig;
 import io.pgbaton.monitor.ExternalServices.Bus;
 import io.pgbaton.monitor.ExternalServices.Feed;
+import io.pgbaton.monitor.adapter.postgres.Background;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -42,7 +43,7 @@ class MonitorService {
     private final MeterRegistry registry;
     private final String httpHost;
     private final int httpPort;
-    private final Clock clock = Clock.system();
+    private final SystemClock clock = new SystemClock();
     private final Observations observations = new Observations();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private volatile @Nullable Feed feed;
@@ -72,9 +73,11 @@ class MonitorService {
                         settings,
                         external.dialer(),
                         clock,
+                        Background.THREADS,
                         observations,
                         bus,
                         new MonitorMetrics(registry));
+        keep(StallWatch.start(clock, external));
         FleetWatch fleet = keep(new FleetWatch(context));
         feed = keep(external.watchClusters(store, fleet::reconcile));
         Member self = new Member(settings.instance(), address, clock.now());
@@ -99,7 +102,8 @@ class MonitorService {
 
     /** Returns the body of {@code GET /observations}. */
     Observations.Newest newest(@Nullable String cluster) {
-        return observations.newest(config.vantage().orElse(""), clock.now(), cluster);
+        return observations.newest(
+                config.vantage().orElse(""), clock.now(), isOverloaded(), cluster);
     }
 
     /**
@@ -127,6 +131,11 @@ class MonitorService {
     /** Returns the reason for each node that cannot be probed, keyed by {@code cluster/node}. */
     SortedMap<String, String> unprobedNodes() {
         return observations.notAsked();
+    }
+
+    /** Returns whether the monitor gets too little CPU time to report timeouts. */
+    boolean isOverloaded() {
+        return clock.overloaded();
     }
 
     StoreHealth storeHealth() {

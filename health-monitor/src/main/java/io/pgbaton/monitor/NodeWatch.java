@@ -1,16 +1,17 @@
 package io.pgbaton.monitor;
 
 import io.pgbaton.events.NodeObserved;
-import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
 import io.pgbaton.monitor.domain.Cadence;
+import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.HeartbeatRun;
 import io.pgbaton.monitor.domain.LoginRun;
 import io.pgbaton.monitor.domain.OutcomeRun;
 import io.pgbaton.monitor.domain.ProbeResult;
 import io.pgbaton.monitor.domain.ProbeTimes;
 import io.pgbaton.monitor.domain.SilenceDeadline;
+import io.pgbaton.monitor.domain.SlowestAnswer;
 import io.pgbaton.monitor.domain.StandbyProgress;
 import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.time.Duration;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node on its own virtual thread, for as long as the node is in the cluster file. Probes
- * run at a fixed interval, and also immediately when the persistent connection breaks, {@code
- * refusedGap} after a first refused connection, and {@code silence} after a first missed probe.
+ * run at a fixed interval, and also immediately when the connection breaks or a late answer
+ * arrives, {@code refusedGap} after a first refused connection, and {@code silence} after a first
+ * missed probe.
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -38,8 +40,13 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final SilenceRepeater repeater;
     private final PeriodicTask repeating;
     private @Nullable OutcomeRun run;
+    private @Nullable ProbeOutcome logged;
     private @Nullable Duration answerLatency;
+    private SlowestAnswer slowest = SlowestAnswer.NONE;
     private @Nullable StandbyProgress inflow;
+
+    /** The value of {@link Clock#stalledNanos} at the end of the previous probe. */
+    private long stalledBefore;
 
     /** A node watch's access to the other watches of its cluster. */
     interface Neighbours {
@@ -81,9 +88,10 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                         context.dialer(),
                         target.address(),
                         settings.probeLogin(target.login()),
-                        clock::now,
-                        clock::nanos,
-                        this::onConnectionBroken);
+                        NodeObserver.Limits.of(settings.timeout(), target.silence()),
+                        clock,
+                        context.background(),
+                        this::wake);
         this.task = new PeriodicTask("probe " + cluster + "/" + name(), clock, this);
         this.repeater = new SilenceRepeater(clock);
         this.repeating = new PeriodicTask("repeat " + cluster + "/" + name(), clock, repeater);
@@ -108,66 +116,83 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     public long run() {
         long started = context.clock().nanos();
         OutcomeRun before = run;
-        if (cadence.probesOthersBefore(before) || deadline.isDecidingProbe(before, started)) {
+        boolean deciding = deadline.isDecidingProbe(before, started);
+        if (deciding || cadence.probesOthersBefore(before)) {
             probeOtherNodes();
         }
-        Duration timeout = deadline.timeoutAt(before, started, answerLatency);
+        Duration timeout =
+                before != null && before.outcome() == ProbeOutcome.ANSWERED
+                        ? slowest.timeout(context.settings().timeout(), target.silence())
+                        : deadline.timeoutAt(before, started, answerLatency);
         ProbeResult result;
         try {
-            result = observer.probe(timeout);
+            result = observer.probe(timeout, deciding);
         } finally {
             repeater.stop();
         }
         long ended = context.clock().nanos();
+        long stalled = context.clock().stalledNanos() - stalledBefore;
+        stalledBefore += stalled;
         return switch (result) {
             case ProbeResult.NotProbed(String trouble) -> handleSkippedProbe(trouble, ended);
+            case ProbeResult.Evidence evidence when isSpoiledByStall(evidence) -> endRun(ended);
             case ProbeResult.Evidence evidence ->
-                    seen(before, evidence, new ProbeTimes(started, ended, timeout));
+                    seen(
+                            before == null ? null : before.excluding(stalled),
+                            evidence,
+                            new ProbeTimes(started, ended, timeout));
         };
     }
 
     /**
-     * Handles a probe that could not be attempted. The current run of outcomes ends, because the
-     * node's state during the gap is unknown.
+     * Returns whether a result must not be reported: an answer that may have waited unread for too
+     * long, or a timeout of an overloaded monitor. An error from the node's host always counts.
      */
-    private long handleSkippedProbe(String trouble, long ended) {
+    private boolean isSpoiledByStall(ProbeResult.Evidence result) {
+        return result instanceof ProbeResult.Answered answered
+                ? answered.stalled().compareTo(context.settings().timeout()) > 0
+                : result.outcome() == ProbeOutcome.SILENT && context.clock().overloaded();
+    }
+
+    /** Ends the current run of outcomes, because the node's state is unknown for a while. */
+    private long endRun(long ended) {
         run = null;
         inflow = null;
+        return cadence.nextTick(ended);
+    }
+
+    /** Handles a probe that could not be attempted. */
+    private long handleSkippedProbe(String trouble, long ended) {
         if (context.observations().notAsked(cluster, name(), trouble)) {
             LOG.errorf(
                     "cannot probe the node, so this vantage cannot confirm its failure cluster=%s node=%s"
                             + " detail=%s",
                     cluster, name(), trouble);
         }
-        return cadence.nextTick(ended);
+        return endRun(ended);
     }
 
     private long seen(@Nullable OutcomeRun before, ProbeResult.Evidence result, ProbeTimes probe) {
         OutcomeRun after = OutcomeRun.after(before, result.outcome(), context.clock().now(), probe);
         run = after;
-        if (result instanceof ProbeResult.Answered) {
-            answerLatency = probe.latency();
+        Duration latency = probe.latency();
+        if (result instanceof ProbeResult.Answered answered) {
+            latency = answered.latency();
+            answerLatency = latency;
+            slowest = slowest.after(latency, probe.endedNanos());
         }
         if (!Thread.currentThread().isInterrupted()) {
-            double latencyMillis = probe.latency().toNanos() / 1e6;
+            double latencyMillis = latency.toNanos() / 1e6;
             context.report(observed(result, after, latencyMillis));
             if (after.outcome() == ProbeOutcome.SILENT) {
                 repeater.repeat(() -> context.publish(observed(result, after, latencyMillis)));
             }
-            logChange(before, after, result);
+            logChange(after, result);
         }
         if (cadence.probesOthersAfter(before, after)) {
             probeOtherNodes();
         }
         return deadline.nextProbe(after, cadence.nextProbe(after));
-    }
-
-    /**
-     * Probes immediately, to find out whether the server is still listening. Called when the
-     * connection breaks between two probes.
-     */
-    private void onConnectionBroken() {
-        task.wake();
     }
 
     private void probeOtherNodes() {
@@ -184,8 +209,8 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         HeartbeatRun heartbeat = neighbours.heartbeat(name());
         LoginRun logins = neighbours.logins(name());
         Long stalledMillis = null;
-        if (result instanceof ProbeResult.Answered(NodeState state)) {
-            inflow = StandbyProgress.after(inflow, state, nanos);
+        if (result instanceof ProbeResult.Answered answered) {
+            inflow = StandbyProgress.after(inflow, answered.state(), nanos);
             stalledMillis = inflow == null ? null : inflow.stalledFor(nanos).toMillis();
         }
         return new NodeObserved(
@@ -213,15 +238,16 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         return heartbeat == null ? null : heartbeat.last().detail();
     }
 
-    private void logChange(@Nullable OutcomeRun before, OutcomeRun after, ProbeResult result) {
-        if (before == null || before.outcome() != after.outcome()) {
+    private void logChange(OutcomeRun after, ProbeResult result) {
+        if (after.outcome() != logged) {
             LOG.infof(
                     "probe outcome changed cluster=%s node=%s outcome=%s before=%s detail=%s",
                     cluster,
                     name(),
                     after.outcome(),
-                    before == null ? "none" : before.outcome(),
+                    logged == null ? "none" : logged,
                     result instanceof ProbeResult.Failed failed ? failed.detail() : "-");
+            logged = after.outcome();
         }
     }
 

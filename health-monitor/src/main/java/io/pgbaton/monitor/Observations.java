@@ -106,7 +106,7 @@ final class Observations {
      * @param at the current time, by the wall clock that also timestamps the observations
      * @param cluster the cluster's name, or null for all clusters
      */
-    Newest newest(String vantage, Instant at, @Nullable String cluster) {
+    Newest newest(String vantage, Instant at, boolean overloaded, @Nullable String cluster) {
         Predicate<String> wanted = name -> cluster == null || cluster.equals(name);
         // Read the counter before the observations, so that a concurrent change is reported twice
         // rather than missed.
@@ -115,6 +115,7 @@ final class Observations {
                 vantage,
                 at,
                 news,
+                overloaded,
                 nodes.values().stream().filter(seen -> wanted.test(seen.cluster())).toList(),
                 pools.values().stream().filter(seen -> wanted.test(seen.cluster())).toList(),
                 etcd);
@@ -126,12 +127,14 @@ final class Observations {
      * @param at the time of the response by the monitor's wall clock, from which a client can
      *     compute an observation's age even if its own clock differs
      * @param news the number of significant changes since the monitor started
+     * @param overloaded whether the monitor gets too little CPU time to report timeouts
      * @param etcd whether an etcd quorum responds to this vantage, and which members do
      */
     record Newest(
             String vantage,
             Instant at,
             long news,
+            boolean overloaded,
             List<NodeObserved> nodes,
             List<PoolObserved> pools,
             StoreHealth etcd) {}

@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.monitor.domain.Clock;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 

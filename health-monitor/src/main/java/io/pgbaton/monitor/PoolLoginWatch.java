@@ -65,8 +65,13 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
         OutcomeRun run = null;
         if (open) {
             PoolLogins before = logins;
+            long stalled = context.clock().stalledNanos();
             NodeException failure = attempt();
-            if (open) {
+            if (failure != null
+                    && failure.kind() == NodeException.Kind.SILENT
+                    && context.clock().mayHaveCausedTimeout(stalled, WatchSettings.LOGIN_TIMEOUT)) {
+                logins = before.interrupted();
+            } else if (open) {
                 logins =
                         before.after(
                                 login.role().user(),

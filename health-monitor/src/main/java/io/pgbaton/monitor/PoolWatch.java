@@ -4,8 +4,10 @@ import io.pgbaton.cluster.spec.ClusterSpec.PoolType;
 import io.pgbaton.monitor.adapter.pgbouncer.PgBouncerObserver;
 import io.pgbaton.monitor.adapter.pgpool.PgpoolObserver;
 import io.pgbaton.monitor.domain.Cadence;
+import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.PoolObserver;
 import io.pgbaton.monitor.domain.WatchPlan.PoolTarget;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Checks one pool once a second, on its own virtual thread. */
@@ -69,11 +71,17 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
 
     @Override
     public long run() {
+        Clock clock = context.clock();
+        Duration timeout = context.settings().timeout();
+        long started = clock.nanos();
+        long stalled = clock.stalledNanos();
         var seen = observer.check(cluster, context.settings().vantage());
-        if (!Thread.currentThread().isInterrupted()) {
+        boolean timedOut = !seen.reachable() && clock.nanos() - started >= timeout.toNanos();
+        if (!(timedOut && clock.mayHaveCausedTimeout(stalled, timeout))
+                && !Thread.currentThread().isInterrupted()) {
             context.report(logins == null ? seen : logins.addTo(seen));
         }
-        return cadence.nextTick(context.clock().nanos());
+        return cadence.nextTick(clock.nanos());
     }
 
     @Override

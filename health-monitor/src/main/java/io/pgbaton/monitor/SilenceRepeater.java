@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.monitor.domain.Clock;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

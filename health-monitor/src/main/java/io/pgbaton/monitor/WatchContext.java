@@ -5,6 +5,8 @@ import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
+import io.pgbaton.monitor.adapter.postgres.Background;
+import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.SignificantChange;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ record WatchContext(
         WatchSettings settings,
         NodeDialer dialer,
         Clock clock,
+        Background background,
         Observations observations,
         ExternalServices.Publisher publisher,
         MonitorMetrics measures) {
@@ -27,6 +30,7 @@ record WatchContext(
                 settings,
                 new IdentifyingDialer(dialer, servers),
                 clock,
+                background,
                 observations,
                 publisher,
                 measures);

@@ -38,6 +38,9 @@ class FakeExternalServices implements ExternalServices {
     }
 
     @Override
+    public void awaitEventLoop() {}
+
+    @Override
     public Store connectStore() {
         return (Store)
                 Proxy.newProxyInstance(

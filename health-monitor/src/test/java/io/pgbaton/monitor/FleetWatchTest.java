@@ -10,6 +10,7 @@ import io.pgbaton.events.Event;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.ScriptedNodes.Behaviour;
+import io.pgbaton.monitor.adapter.postgres.Background;
 import io.pgbaton.monitor.domain.WatchPlan;
 import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.nio.file.Path;
@@ -127,7 +128,7 @@ class FleetWatchTest {
                         () ->
                                 assertThat(observations.notAsked())
                                         .containsExactly(Map.entry("orders/pg1", "no password")));
-        assertThat(observations.newest("a", Instant.EPOCH, null).nodes())
+        assertThat(observations.newest("a", Instant.EPOCH, false, null).nodes())
                 .extracting(NodeObserved::node)
                 .doesNotContain("pg1");
         assertThat(seen("pg1"))
@@ -155,7 +156,7 @@ class FleetWatchTest {
                         () ->
                                 assertThat(
                                                 observations
-                                                        .newest("a", Instant.EPOCH, "orders")
+                                                        .newest("a", Instant.EPOCH, false, "orders")
                                                         .nodes())
                                         .hasSize(2));
         // When
@@ -163,7 +164,10 @@ class FleetWatchTest {
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(observations.newest("a", Instant.EPOCH, null).nodes())
+                                assertThat(
+                                                observations
+                                                        .newest("a", Instant.EPOCH, false, null)
+                                                        .nodes())
                                         .extracting(NodeObserved::node)
                                         .containsExactly("pg1"));
         assertThat(nodes.dialled).containsOnlyOnce("pg1");
@@ -193,7 +197,8 @@ class FleetWatchTest {
                 new WatchContext(
                         settings,
                         nodes,
-                        Clock.system(),
+                        new SystemClock(),
+                        Background.THREADS,
                         observations,
                         published::add,
                         new MonitorMetrics(new SimpleMeterRegistry())));

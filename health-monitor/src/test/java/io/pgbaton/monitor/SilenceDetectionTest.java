@@ -1,40 +1,23 @@
 package io.pgbaton.monitor;
 
+import static io.pgbaton.monitor.SimulatedVantage.FOREVER;
+import static io.pgbaton.monitor.SimulatedVantage.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.cluster.spec.ClusterSpec.Role;
-import io.pgbaton.connect.node.FakeSession;
-import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.NodeException.Kind;
-import io.pgbaton.connect.node.Rows;
-import io.pgbaton.connect.node.Session;
 import io.pgbaton.events.NodeObserved;
-import io.pgbaton.monitor.domain.HeartbeatRun;
-import io.pgbaton.monitor.domain.LoginRun;
-import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import io.pgbaton.events.ProbeOutcome;
 import java.util.List;
 import java.util.OptionalLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests when a vantage reports a node as silent, using a controlled clock. All times are in
- * milliseconds.
+ * Tests when a vantage reports a node as silent, in virtual time. All times are in milliseconds.
  */
 class SilenceDetectionTest {
-
-    private static final List<String> VANTAGES = List.of("a", "b", "c");
-    private static final long FOREVER = 1_000_000;
-    private static final long TIMEOUT = 400;
 
     @Property(tries = 200)
     void shouldHaveAMajorityWithin270MillisecondsAfterTheSilence(
@@ -42,8 +25,8 @@ class SilenceDetectionTest {
             @ForAll @IntRange(min = 1000, max = 6000) int silence) {
         // When
         List<Long> reported =
-                VANTAGES.stream()
-                        .map(name -> new Vantage(name, silence, failure, FOREVER))
+                SimulatedVantage.NAMES.stream()
+                        .map(name -> new SimulatedVantage(name, silence).losing(failure, FOREVER))
                         .map(vantage -> vantage.reportedAt().orElseThrow())
                         .sorted()
                         .toList();
@@ -59,44 +42,28 @@ class SilenceDetectionTest {
             @ForAll @IntRange(min = 0, max = 500) int shorterBy,
             @ForAll @IntRange(min = 1, max = 399) int latency) {
         // Given
-        Vantage vantage = new Vantage("a", silence, failure, failure + silence - shorterBy);
-        vantage.latency = latency;
+        SimulatedVantage vantage = new SimulatedVantage("a", silence);
+        vantage.losing(2000 + failure, 2000 + failure + silence - shorterBy).latency = latency;
 
         // When, Then
         assertThat(vantage.reportedAt()).isEmpty();
     }
 
     @Test
-    void shouldGiveANodeThatWasSlowTheWholeTimeoutForEveryProbe() {
+    void shouldGiveANodeThatWasSlowTheWholeTimeoutForTheDecidingProbe() {
         // Given
-        Vantage vantage = new Vantage("a", 3000, 2000, FOREVER);
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).losing(2000, FOREVER);
         vantage.latency = 60;
 
-        // When
-        long reported = vantage.reportedAt().orElseThrow();
-
-        // Then
-        assertThat(vantage.timeouts).containsOnly(TIMEOUT);
-        assertThat(reported).isGreaterThanOrEqualTo(2000 + 3000 + TIMEOUT);
-    }
-
-    @Test
-    void shouldNotCountTheTimeInWhichTheMonitorItselfWasStalled() {
-        // Given
-        Vantage vantage = new Vantage("a", 3000, 1000, FOREVER);
-        vantage.stall = 10_000;
-
-        // When
-        long reported = vantage.reportedAt().orElseThrow();
-
-        // Then
-        assertThat(reported).isGreaterThanOrEqualTo(1000 + 10_000 + 3000);
+        // When, Then
+        assertThat(vantage.reportedAt().orElseThrow())
+                .isGreaterThanOrEqualTo(2000 + 3000 + TIMEOUT);
     }
 
     @Test
     void shouldProbeTheStandbysTogetherWithTheDecidingProbe() {
         // Given
-        Vantage vantage = new Vantage("a", 3000, 1000, FOREVER);
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).losing(1000, FOREVER);
 
         // When
         long reported = vantage.reportedAt().orElseThrow();
@@ -105,115 +72,139 @@ class SilenceDetectionTest {
         assertThat(vantage.standbysProbedAt).isEqualTo(reported - TIMEOUT / 4);
     }
 
-    /** A real {@link NodeWatch} of a primary whose packets are dropped for some time. */
-    private static final class Vantage implements Clock, NodeWatch.Neighbours {
-        private final String name;
-        private final long silence;
-        private final long from;
-        private final long until;
-        private final long origin;
-        private final List<Long> timeouts = new ArrayList<>();
-        private long nanos;
-        private long latency = 1;
-        private long stall;
-        private long standbysProbedAt;
+    @Property(tries = 100)
+    void shouldKeepItsConnectionToANodeThatAnswersWithinTheSilence(
+            @ForAll @IntRange(min = 401, max = 2999) int latency) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000);
+        vantage.slowFrom = 1000;
+        vantage.latency = latency;
 
-        Vantage(String name, long silence, long from, long until) {
-            this.name = name;
-            this.silence = silence;
-            this.from = from;
-            this.until = until;
-            // The monotonic clocks of different hosts have unrelated origins.
-            this.origin = 77L * VANTAGES.indexOf(name);
-        }
+        // When
+        OptionalLong reported = vantage.reportedAt();
 
-        /**
-         * Runs the watch, and returns the time at which it first reported missed probes for the
-         * whole {@code silence} period.
-         */
-        OptionalLong reportedAt() {
-            List<NodeObserved> seen = new ArrayList<>();
-            WatchContext context =
-                    new WatchContext(
-                            new WatchSettings(
-                                    name, "1", Duration.ofMillis(250), Duration.ofMillis(TIMEOUT)),
-                            (address, login, timeout) -> connect(timeout),
-                            this,
-                            new Observations(),
-                            event -> seen.add((NodeObserved) event),
-                            new MonitorMetrics(new SimpleMeterRegistry()));
-            NodeTarget target =
-                    new NodeTarget(
-                            new NodeAddress("pg1", "127.0.0.1", 5432),
-                            new Role("monitor", Path.of("monitor")),
-                            Duration.ofMillis(50),
-                            Duration.ofMillis(silence),
-                            VANTAGES);
-            NodeWatch watch = new NodeWatch("orders", target, context, this);
-            while (millis() < 20_000) {
-                long due = watch.run();
-                Long missing = seen.getLast().missingMillis();
-                if (missing != null && missing >= silence) {
-                    return OptionalLong.of(millis());
-                }
-                nanos = Math.max(nanos, due);
-            }
-            return OptionalLong.empty();
-        }
+        // Then: only the first late answer may be reported as missed, or cause a login beside it
+        assertThat(reported).isEmpty();
+        assertThat(vantage.logins).isLessThanOrEqualTo(latency < 1000 ? 1 : 2);
+        assertThat(vantage.seen)
+                .filteredOn(seen -> seen.at().toEpochMilli() > 5000)
+                .isNotEmpty()
+                .allSatisfy(
+                        seen -> {
+                            assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+                            assertThat(seen.latencyMillis()).isCloseTo(latency, within(1.0));
+                        });
+    }
 
-        private Session connect(Duration timeout) throws NodeException {
-            exchange(timeout);
-            return new FakeSession() {
-                @Override
-                public Rows query(String sql, Duration queryTimeout) throws NodeException {
-                    exchange(queryTimeout);
-                    return ScriptedNodes.answer(false);
-                }
-            };
-        }
+    @Property(tries = 50)
+    void shouldConnectToANodeThatIsAlreadySlow(
+            @ForAll @IntRange(min = 401, max = 2900) int latency) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 60_000);
+        vantage.latency = latency;
 
-        private void exchange(Duration timeout) throws NodeException {
-            timeouts.add(timeout.toMillis());
-            if ((millis() >= from && millis() < until) || latency > timeout.toMillis()) {
-                nanos += timeout.plusMillis(stall).toNanos();
-                stall = 0;
-                throw new NodeException(Kind.SILENT, null, "no answer");
-            }
-            nanos += Duration.ofMillis(latency).toNanos();
-        }
+        // When
+        vantage.reportedAt();
 
-        private long millis() {
-            return now().toEpochMilli();
-        }
+        // Then
+        assertThat(vantage.seen.getLast().outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+        assertThat(vantage.logins).isOne();
+    }
 
-        @Override
-        public Instant now() {
-            return Instant.ofEpochMilli(origin).plusNanos(nanos);
-        }
+    @Property(tries = 50)
+    void shouldReportASlowNodeThatFailsAsSoonAsItsNextProbeHasWaitedForTheSilence(
+            @ForAll @IntRange(min = 401, max = 2900) int latency) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).losing(10_000, FOREVER);
+        vantage.slowFrom = 1000;
+        vantage.latency = latency;
 
-        @Override
-        public long nanos() {
-            return nanos;
-        }
+        // When, Then
+        assertThat(vantage.reportedAt().orElseThrow() - 10_000)
+                .isBetween(3000L, latency + 250 + 3000 + 250 + TIMEOUT);
+    }
 
-        @Override
-        public boolean isPrimary(String node) {
-            return true;
-        }
+    @Test
+    void shouldOpenOneConnectionAtATimeToALostNode() {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 60_000).losing(1000, FOREVER);
 
-        @Override
-        public void wakeAllBut(String node) {
-            standbysProbedAt = millis();
-        }
+        // When
+        vantage.reportedAt();
 
-        @Override
-        public @Nullable HeartbeatRun heartbeat(String node) {
-            return null;
-        }
+        // Then: each attempt has 3 s
+        assertThat(vantage.logins).isBetween(9, 11);
+    }
 
-        @Override
-        public @Nullable LoginRun logins(String node) {
-            return null;
-        }
+    @Property(tries = 100)
+    void shouldNotCountTheTimeInWhichTheMonitorItselfWasStalled(
+            @ForAll @IntRange(min = 1300, max = 3900) int from,
+            @ForAll @IntRange(min = 300, max = 10_000) int length) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).losing(1000, FOREVER);
+        vantage.time.stall(due -> due >= from && due < from + length ? from + length : due);
+
+        // When, Then: up to one tick of a stall is not noticed
+        assertThat(vantage.reportedAt().orElseThrow())
+                .isGreaterThanOrEqualTo(1000 + 3000 + length - 100);
+    }
+
+    @Property(tries = 100)
+    void shouldNotBlameAHealthyNodeWhileTheMonitorIsStarved(
+            @ForAll @IntRange(min = 1000, max = 8000) int period,
+            @ForAll @IntRange(min = 1, max = 150) int latency) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000);
+        vantage.latency = latency;
+        starve(vantage, period);
+
+        // When
+        vantage.reportedAt();
+
+        // Then
+        assertThat(vantage.time.overloaded()).isTrue();
+        assertThat(vantage.seen)
+                .isNotEmpty()
+                .allSatisfy(
+                        seen -> {
+                            assertThat(seen.outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+                            assertThat(seen.latencyMillis()).isLessThan(TIMEOUT);
+                        });
+    }
+
+    @Test
+    void shouldNotReportTimeoutsWhileTheMonitorIsStarved() {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).losing(8000, FOREVER);
+        starve(vantage, 1000);
+
+        // When
+        vantage.reportedAt();
+
+        // Then
+        assertThat(vantage.seen)
+                .extracting(NodeObserved::outcome)
+                .containsOnly(ProbeOutcome.ANSWERED);
+    }
+
+    @Test
+    void shouldReportRefusedConnectionsWhileTheMonitorIsStarved() {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000);
+        vantage.refusesFrom = 8000;
+        starve(vantage, 3500);
+
+        // When
+        vantage.reportedAt();
+
+        // Then
+        assertThat(vantage.seen.getLast().outcome()).isEqualTo(ProbeOutcome.REFUSED);
+        assertThat(vantage.seen.getLast().outcomeCount()).isGreaterThan(1);
+    }
+
+    /** Lets the monitor run for only 50 ms in each period, after its first two seconds. */
+    private static void starve(SimulatedVantage vantage, long period) {
+        vantage.time.stall(
+                due -> due < 2000 || due % period < 50 ? due : due - due % period + period);
     }
 }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ public final class EvidenceFeed {
     /** A vantage that has answered no poll for this long counts as unreachable. */
     private static final Duration UNHEARD = Duration.ofSeconds(3);
 
+    /** How long a report of overload holds. An overloaded monitor misses many polls. */
+    private static final Duration OVERLOAD_HOLDS = Duration.ofSeconds(10);
+
+    private final Map<String, Long> overloadedAt = new HashMap<>();
     private final LatestObservations book = new LatestObservations();
     private final Map<String, Answer> answers = new HashMap<>();
     private final Map<String, Long> toldAt = new HashMap<>();
@@ -76,6 +81,18 @@ public final class EvidenceFeed {
         toldAt.put(vantage, now);
         seen.forEach(s -> take(s, now));
         wake();
+    }
+
+    /** Records that a vantage's monitor has reported itself as overloaded. */
+    public synchronized void recordOverload(String vantage) {
+        overloadedAt.put(vantage, nanos.getAsLong());
+    }
+
+    /** Returns the vantages whose monitors have recently reported themselves as overloaded. */
+    public synchronized Set<String> overloadedVantages() {
+        long now = nanos.getAsLong();
+        overloadedAt.values().removeIf(at -> now - at > OVERLOAD_HOLDS.toNanos());
+        return Set.copyOf(overloadedAt.keySet());
     }
 
     private boolean take(NodeObserved seen, long now) {

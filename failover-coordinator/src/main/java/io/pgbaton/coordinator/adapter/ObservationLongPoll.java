@@ -116,8 +116,7 @@ public final class ObservationLongPoll implements AutoCloseable {
         }
         Long news = answer.news();
         try {
-            sink.handleResponse(
-                    monitor.vantage(), null, askedNanos, answer.nodes(), answer.pools());
+            sink.handleResponse(monitor.vantage(), null, askedNanos, answer);
         } catch (RuntimeException e) {
             LOG.errorf(e, "failed to process observations vantage=%s", monitor.vantage());
             news = null;

@@ -1,12 +1,9 @@
 package io.pgbaton.coordinator.adapter;
 
 import io.pgbaton.coordinator.adapter.MonitorDirectory.Monitor;
-import io.pgbaton.events.NodeObserved;
-import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.status.MonitorClient;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -48,8 +45,7 @@ public final class ObservationPull implements AutoCloseable {
                 String vantage,
                 @Nullable Instant clock,
                 long askedNanos,
-                List<NodeObserved> nodes,
-                List<PoolObserved> pools);
+                MonitorClient.Answer answer);
     }
 
     /**
@@ -104,12 +100,7 @@ public final class ObservationPull implements AutoCloseable {
                             directory.logRejection(monitor, failure);
                             if (answer != null) {
                                 notBefore.remove(monitor.address());
-                                sink.handleResponse(
-                                        monitor.vantage(),
-                                        answer.at(),
-                                        asked,
-                                        answer.nodes(),
-                                        answer.pools());
+                                sink.handleResponse(monitor.vantage(), answer.at(), asked, answer);
                             } else {
                                 LOG.debugf(
                                         failure,

@@ -199,6 +199,7 @@ final class ComponentWatch {
                         });
         return new ComponentStatus(
                 registered.monitors(),
+                decider.evidence().overloadedVantages(),
                 registered.coordinators(),
                 health.reachable().size() + health.unreachable().size(),
                 health.unreachable(),

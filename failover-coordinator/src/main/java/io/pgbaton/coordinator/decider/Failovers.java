@@ -7,6 +7,7 @@ import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.context.Vetoes;
 import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.Judge;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.journal.JournalStore;
@@ -47,6 +48,11 @@ final class Failovers {
         this.stuck = new StuckPrimary(context, book, refusals, nanos);
         this.unconfirmed = new UnconfirmedDeath(context, book, refusals, nanos);
         this.vetoes = new Vetoes(context, book, fleet, exposure);
+    }
+
+    /** Returns the verdict on the primary, which allows for the decider's own redials. */
+    Judgement judge(Topology topology, Evidence evidence) {
+        return Judge.judge(context.spec(), topology, evidence, stuck.reconnecting(topology));
     }
 
     /** Records the primary's latest observed WAL position. */

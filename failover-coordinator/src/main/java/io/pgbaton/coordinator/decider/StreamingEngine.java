@@ -11,7 +11,6 @@ import io.pgbaton.coordinator.alerts.RoundReporter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Judge;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.NextStep;
 import io.pgbaton.coordinator.domain.StreamingStandbys;
@@ -145,7 +144,7 @@ final class StreamingEngine implements ActiveSiteEngine {
                         topology,
                         open,
                         evidence,
-                        Judge.judge(spec(), topology, evidence),
+                        failovers.judge(topology, evidence),
                         StreamingStandbys.of(spec(), topology, evidence));
         if (advanceRestoreIfRunning(round.from()) || handleOutdatedEtcd(round.from(), evidence)) {
             return;

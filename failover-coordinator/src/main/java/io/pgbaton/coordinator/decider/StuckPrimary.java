@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.decider;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -36,6 +37,7 @@ final class StuckPrimary {
     private final Refusals refusals;
     private final LongSupplier nanos;
     private volatile Redialing redialing = new Redialing.Idle();
+    private Epoch redialed = Epoch.NONE;
     private boolean vetoed;
 
     /**
@@ -85,6 +87,15 @@ final class StuckPrimary {
         return vetoed;
     }
 
+    /** Returns the voters that may be disconnected only because of the latest redial. */
+    Set<String> reconnecting(Topology topology) {
+        return topology.epoch().equals(redialed)
+                        && redialing.isInGrace(
+                                context.spec().failover().silence(), nanos.getAsLong())
+                ? Set.copyOf(topology.voters())
+                : Set.of();
+    }
+
     private void refuse(Topology topology, Judgement judgement, Redialing known) {
         Map<String, String> against =
                 known instanceof Redialing.Done done ? done.against() : Map.of();
@@ -99,6 +110,7 @@ final class StuckPrimary {
     }
 
     private void redial(Topology topology) {
+        redialed = topology.epoch();
         redialing = new Redialing.Underway();
         Redial redial = new Redial(context.access(new Promise(topology.epoch(), book.token())));
         Set<String> took = new ConcurrentSkipListSet<>();

@@ -19,6 +19,9 @@ public record AgedObservation(NodeObserved seen, Duration age) {
      */
     public static final Duration FRESH = Duration.ofSeconds(1);
 
+    /** An answer that takes longer than this is slow. Equals the monitors' default timeout. */
+    public static final Duration SLOW = Duration.ofMillis(400);
+
     public boolean fresh() {
         return age.compareTo(FRESH) <= 0;
     }
@@ -26,6 +29,11 @@ public record AgedObservation(NodeObserved seen, Duration age) {
     /** Returns whether the node answered the probe and reported its state. */
     public boolean answered() {
         return seen.outcome() == ProbeOutcome.ANSWERED && seen.state() != null;
+    }
+
+    /** Returns whether the node answered the probe, but needed longer than the given time. */
+    public boolean answeredAfter(Duration time) {
+        return answered() && seen.latencyMillis() > time.toMillis();
     }
 
     /**

@@ -50,17 +50,17 @@ record CommitEvidence(
         Map<String, AgedObservation> sightings = evidence.of(topology.primary());
         for (String vantage : spec.failover().vantages()) {
             AgedObservation sighting = sightings.get(vantage);
-            NodeObserved.Heartbeat heartbeat =
-                    sighting == null || !sighting.fresh() || !sighting.answered()
-                            ? null
-                            : sighting.seen().heartbeat();
+            if (sighting == null || !sighting.fresh() || !sighting.answered()) {
+                continue;
+            }
+            NodeObserved.Heartbeat heartbeat = sighting.seen().heartbeat();
             if (heartbeat == null || heartbeat.epoch() != topology.epoch().number()) {
                 continue;
             }
             switch (heartbeat.outcome()) {
                 case DISK_FULL -> diskFull.add(vantage);
                 case READ_ONLY -> readOnly.add(vantage);
-                case UNANSWERED -> hanging.add(Duration.ofMillis(heartbeat.ageMillis()));
+                case UNANSWERED -> hanging.add(hangingFor(sighting, heartbeat));
                 case COMMITTED, FAILED -> {}
             }
             if (heartbeat.outcome() != HeartbeatOutcome.COMMITTED) {
@@ -82,6 +82,17 @@ record CommitEvidence(
      */
     Duration stuckFor() {
         return hanging.compareTo(dry) < 0 ? hanging : dry;
+    }
+
+    /**
+     * Returns how long a vantage's heartbeats have been unanswered although its probes were
+     * answered promptly. Otherwise an outage or a slow network explains them.
+     */
+    private static Duration hangingFor(AgedObservation sighting, NodeObserved.Heartbeat heartbeat) {
+        return sighting.answeredAfter(AgedObservation.SLOW)
+                ? Duration.ZERO
+                : Duration.ofMillis(
+                        Math.min(heartbeat.ageMillis(), sighting.seen().outcomeAgeMillis()));
     }
 
     private static Duration votersIdleFor(Topology topology, Evidence evidence) {

@@ -18,13 +18,30 @@ import java.util.TreeMap;
  */
 public final class Judge {
 
+    /**
+     * How long voters must be dry before they count as connected but idle. The voters of a lost
+     * host are cut off sooner, and a redial would delay its failover.
+     */
+    private static final Duration IDLE = VoterEvidence.HEARD.plusSeconds(1);
+
     private Judge() {}
 
     /** Returns the verdict on the topology's primary, with its evidence. */
     public static Judgement judge(ClusterSpec spec, Topology topology, Evidence evidence) {
+        return judge(spec, topology, evidence, Set.of());
+    }
+
+    /**
+     * Returns the verdict while some voters are reconnecting because the decider made them. Their
+     * missing connections are no evidence against a primary that does not refuse connections.
+     */
+    public static Judgement judge(
+            ClusterSpec spec, Topology topology, Evidence evidence, Set<String> reconnecting) {
         PrimaryEvidence primary =
                 PrimaryEvidence.of(spec.failover(), evidence.of(topology.primary()));
-        VoterEvidence voters = VoterEvidence.of(spec, topology, evidence);
+        boolean refuses = primary.provenDead().size() >= spec.failover().majority();
+        VoterEvidence voters =
+                VoterEvidence.of(spec, topology, evidence, refuses ? Set.of() : reconnecting);
         CommitEvidence commits = CommitEvidence.of(spec, topology, evidence);
         LoginEvidence logins = LoginEvidence.of(spec.failover(), evidence.of(topology.primary()));
         Verdict verdict =
@@ -42,8 +59,7 @@ public final class Judge {
                 verdict instanceof Verdict.Stuck
                         || votersConnectedButIdle(spec, primary, voters, commits)
                         || loginsFailedTooLong(spec, logins),
-                verdict instanceof Verdict.Inconclusive
-                        && primary.provenDead().size() >= spec.failover().majority(),
+                verdict instanceof Verdict.Inconclusive && refuses,
                 unreadableVoters(spec, topology, verdict, primary, voters));
     }
 
@@ -126,7 +142,8 @@ public final class Judge {
             CommitEvidence commits) {
         return primary.provenMissing().size() >= spec.failover().majority()
                 && !voters.starved()
-                && commits.dry().compareTo(spec.failover().silence()) >= 0;
+                && commits.dry().compareTo(spec.failover().silence()) >= 0
+                && commits.dry().compareTo(IDLE) >= 0;
     }
 
     /**

@@ -55,6 +55,20 @@ public sealed interface Redialing {
                 };
     }
 
+    /**
+     * Returns whether the voters may still be logging in again. A voter has {@code silence} for
+     * that, but at least as long as it has for a message.
+     */
+    default boolean isInGrace(Duration silence, long nanos) {
+        return switch (this) {
+            case Idle i -> false;
+            case Underway u -> true;
+            case Done d ->
+                    d.since(nanos).compareTo(silence) < 0
+                            || d.since(nanos).compareTo(VoterEvidence.HEARD) < 0;
+        };
+    }
+
     private static Duration rest(Judgement judgement, Duration silence) {
         return silence.multipliedBy(judgement.verdict().servesClients() ? LONG_REST : REST);
     }

@@ -6,6 +6,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks whether a node that may have acknowledged commits could still do so. Used before a
@@ -23,7 +24,7 @@ record SignsOfLife(ClusterSpec spec, Topology topology, Evidence evidence) {
         }
         boolean heard =
                 node.equals(topology.primary())
-                        && VoterEvidence.of(spec, topology, evidence).anyVouching();
+                        && VoterEvidence.of(spec, topology, evidence, Set.of()).anyVouching();
         return heard ? Optional.of("a voter still streams from " + node) : Optional.empty();
     }
 

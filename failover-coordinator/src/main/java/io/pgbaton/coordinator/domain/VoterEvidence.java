@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,12 @@ record VoterEvidence(
     /** A walreceiver whose last message is older than this counts as cut off. */
     static final Duration HEARD = Duration.ofSeconds(2);
 
-    static VoterEvidence of(ClusterSpec spec, Topology topology, Evidence evidence) {
+    /**
+     * @param reconnecting the voters that the decider has just disconnected, which do not count as
+     *     cut off
+     */
+    static VoterEvidence of(
+            ClusterSpec spec, Topology topology, Evidence evidence, Set<String> reconnecting) {
         SortedSet<String> cutOff = new TreeSet<>();
         SortedSet<String> vouching = new TreeSet<>();
         SortedSet<String> unread = new TreeSet<>();
@@ -54,8 +60,14 @@ record VoterEvidence(
                 unread.add(voter);
                 lines.add(voter + ": the monitor role cannot read its walreceiver status");
             } else if (!state.get().inRecovery() || receiver == null || !hears(receiver)) {
-                cutOff.add(voter);
-                lines.add(voter + ": disconnected");
+                if (reconnecting.contains(voter)) {
+                    lines.add(voter + ": reconnecting");
+                } else if (answersOnlyLate(evidence, voter)) {
+                    lines.add(voter + ": responds too slowly to confirm that it is disconnected");
+                } else {
+                    cutOff.add(voter);
+                    lines.add(voter + ": disconnected");
+                }
             } else if (fromPrimary(spec, topology, voter, receiver)) {
                 vouching.add(voter);
                 lines.add(voter + ": streaming");
@@ -89,6 +101,16 @@ record VoterEvidence(
 
     boolean anyVouching() {
         return !vouching.isEmpty();
+    }
+
+    /**
+     * Returns whether each of a voter's answers took so long that its content may have expired.
+     * Such a voter may also be too slow to read the primary's messages.
+     */
+    private static boolean answersOnlyLate(Evidence evidence, String voter) {
+        return evidence.of(voter).values().stream()
+                .filter(sighting -> sighting.fresh() && sighting.answered())
+                .allMatch(sighting -> sighting.answeredAfter(AgedObservation.FRESH));
     }
 
     private static boolean hidden(NodeState.@Nullable Receiver receiver) {

@@ -10,7 +10,6 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.events.NodeObserved;
-import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.status.MonitorClient;
 import java.io.IOException;
@@ -99,12 +98,8 @@ class ObservationPullTest {
     }
 
     private void answered(
-            String vantage,
-            @Nullable Instant clock,
-            long askedNanos,
-            List<NodeObserved> seen,
-            List<PoolObserved> pools) {
-        answers.put(vantage, new Answer(clock, askedNanos, seen));
+            String vantage, @Nullable Instant clock, long askedNanos, MonitorClient.Answer answer) {
+        answers.put(vantage, new Answer(clock, askedNanos, answer.nodes()));
     }
 
     private void monitor(String vantage) throws IOException {

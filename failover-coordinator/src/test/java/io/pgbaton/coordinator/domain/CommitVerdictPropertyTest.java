@@ -66,7 +66,7 @@ class CommitVerdictPropertyTest {
                                 vantage,
                                 look.outcome,
                                 1,
-                                0,
+                                60_000,
                                 answered ? EvidenceBuilder.primary() : null),
                         Duration.ofMillis(look.age));
                 seen.heartbeat(

@@ -108,7 +108,14 @@ final class EvidenceBuilder {
         for (String vantage : vantages) {
             AgedObservation known = Objects.requireNonNull(known(node).get(vantage));
             NodeObserved seen = known.seen();
-            put(with(seen, seen.heartbeat(), seen.stalledMillis(), logins), known.age());
+            put(
+                    with(
+                            seen,
+                            seen.latencyMillis(),
+                            seen.heartbeat(),
+                            seen.stalledMillis(),
+                            logins),
+                    known.age());
         }
         return this;
     }
@@ -134,6 +141,17 @@ final class EvidenceBuilder {
             throw new IllegalStateException(vantage + " has not seen " + node);
         }
         return put(with(known.seen(), known.seen().heartbeat(), stalledMillis), known.age());
+    }
+
+    /** Sets how long the node took to answer, in all existing observations of it. */
+    EvidenceBuilder latency(String node, double millis) {
+        for (AgedObservation known : List.copyOf(known(node).values())) {
+            NodeObserved seen = known.seen();
+            put(
+                    with(seen, millis, seen.heartbeat(), seen.stalledMillis(), seen.logins()),
+                    known.age());
+        }
+        return this;
     }
 
     private Map<String, AgedObservation> known(String node) {
@@ -194,11 +212,12 @@ final class EvidenceBuilder {
             NodeObserved seen,
             NodeObserved.@Nullable Heartbeat heartbeat,
             @Nullable Long stalledMillis) {
-        return with(seen, heartbeat, stalledMillis, seen.logins());
+        return with(seen, seen.latencyMillis(), heartbeat, stalledMillis, seen.logins());
     }
 
     private static NodeObserved with(
             NodeObserved seen,
+            double latencyMillis,
             NodeObserved.@Nullable Heartbeat heartbeat,
             @Nullable Long stalledMillis,
             NodeObserved.@Nullable Logins logins) {
@@ -212,7 +231,7 @@ final class EvidenceBuilder {
                 seen.outcomeAgeMillis(),
                 seen.outcomeCount(),
                 seen.missingMillis(),
-                seen.latencyMillis(),
+                latencyMillis,
                 seen.detail(),
                 seen.state(),
                 heartbeat,

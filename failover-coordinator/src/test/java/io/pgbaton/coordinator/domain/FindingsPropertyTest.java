@@ -109,6 +109,7 @@ class FindingsPropertyTest {
         ComponentStatus parts() {
             return new ComponentStatus(
                     Map.of(),
+                    Set.of(),
                     coordinators,
                     3,
                     List.of("etcd1:2379", "etcd2:2379").subList(0, etcdMissing),

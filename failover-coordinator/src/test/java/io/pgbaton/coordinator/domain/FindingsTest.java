@@ -147,6 +147,7 @@ class FindingsTest {
         ComponentStatus parts =
                 new ComponentStatus(
                         Map.of("b", "10.0.0.8:8081"),
+                        Set.of(),
                         3,
                         3,
                         List.of(),
@@ -171,7 +172,7 @@ class FindingsTest {
                 .extracting(Finding::text)
                 .containsExactly(
                         "the health-monitor of vantage b does not respond at 10.0.0.8:8081; check its"
-                                + " log, and the network between it and the coordinators; until then, no failover can start",
+                                + " log, its CPU load, and the network between it and the coordinators; until then, no failover can start",
                         "no health-monitor is running at vantage c; start one there; until then, no"
                                 + " failover can start");
     }
@@ -198,6 +199,7 @@ class FindingsTest {
         ComponentStatus twoVotersAndALearner =
                 new ComponentStatus(
                         Map.of(),
+                        Set.of(),
                         3,
                         3,
                         List.of(),

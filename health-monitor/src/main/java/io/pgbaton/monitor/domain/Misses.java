@@ -11,6 +11,6 @@ public record Misses(long firstNanos, long lastNanos) {
 
     /** Returns the time between the first and the latest missed probe. */
     public Duration length() {
-        return Duration.ofNanos(lastNanos - firstNanos);
+        return Duration.ofNanos(Math.max(0, lastNanos - firstNanos));
     }
 }

@@ -68,4 +68,17 @@ public record OutcomeRun(
     public @Nullable Duration missedFor() {
         return misses == null ? null : misses.length();
     }
+
+    /** Returns this run with its missed probes shortened by a stall of the monitor itself. */
+    public OutcomeRun excluding(long stalledNanos) {
+        return misses == null
+                ? this
+                : new OutcomeRun(
+                        outcome,
+                        since,
+                        sinceNanos,
+                        lastNanos,
+                        count,
+                        new Misses(misses.firstNanos() + stalledNanos, misses.lastNanos()));
+    }
 }

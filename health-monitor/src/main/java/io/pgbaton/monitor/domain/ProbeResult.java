@@ -3,6 +3,7 @@ package io.pgbaton.monitor.domain;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The result of one probe of a node. */
@@ -23,8 +24,13 @@ public sealed interface ProbeResult {
      */
     record NotProbed(String trouble) implements ProbeResult {}
 
-    /** The node responded with its state. */
-    record Answered(NodeState state) implements Evidence {
+    /**
+     * The node responded with its state.
+     *
+     * @param latency how long the query took, without the monitor's own stalls
+     * @param stalled how long the monitor was stalled while it waited for the answer
+     */
+    record Answered(NodeState state, Duration latency, Duration stalled) implements Evidence {
         @Override
         public ProbeOutcome outcome() {
             return ProbeOutcome.ANSWERED;

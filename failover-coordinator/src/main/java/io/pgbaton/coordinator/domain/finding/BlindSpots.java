@@ -27,7 +27,9 @@ final class BlindSpots {
         List<Finding> found = new ArrayList<>();
         boolean few = telling.size() < spec.failover().majority();
         for (String vantage : spec.failover().vantages()) {
-            if (!telling.contains(vantage)) {
+            if (parts.overloaded().contains(vantage)) {
+                found.add(overloaded(spec, vantage, telling, parts));
+            } else if (!telling.contains(vantage)) {
                 found.add(
                         new Finding(
                                 Kind.MONITOR_MISSING, vantage, few, missing(vantage, few, parts)));
@@ -54,13 +56,27 @@ final class BlindSpots {
         return telling;
     }
 
+    private static Finding overloaded(
+            ClusterSpec spec, String vantage, Set<String> telling, ComponentStatus parts) {
+        long fit = telling.stream().filter(other -> !parts.overloaded().contains(other)).count();
+        boolean few = fit < spec.failover().majority();
+        return new Finding(
+                Kind.MONITOR_OVERLOADED,
+                vantage,
+                few,
+                "the health-monitor of vantage %s is overloaded, and does not report timeouts; give it more CPU%s"
+                        .formatted(
+                                vantage,
+                                few ? "; until then, a silent primary is not replaced" : ""));
+    }
+
     private static String missing(String vantage, boolean few, ComponentStatus parts) {
         String address = parts.monitors().get(vantage);
         String why =
                 address == null
                         ? "no health-monitor is running at vantage %s; start one there"
                                 .formatted(vantage)
-                        : "the health-monitor of vantage %s does not respond at %s; check its log, and the network between it and the coordinators"
+                        : "the health-monitor of vantage %s does not respond at %s; check its log, its CPU load, and the network between it and the coordinators"
                                 .formatted(vantage, address);
         return few ? why + "; until then, no failover can start" : why;
     }

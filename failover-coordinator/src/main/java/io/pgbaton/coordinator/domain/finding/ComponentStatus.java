@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The state of pgbaton's own components and of the services that they depend on.
  *
  * @param monitors the address of a registered health-monitor for each vantage
+ * @param overloaded the vantages whose health-monitors report that they get too little CPU time
  * @param coordinators the number of registered failover-coordinators
  * @param storeMembers the number of etcd members that this coordinator knows
  * @param storeMissing the etcd members that do not respond
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ComponentStatus(
         Map<String, String> monitors,
+        Set<String> overloaded,
         int coordinators,
         int storeMembers,
         Collection<String> storeMissing,
@@ -42,8 +44,8 @@ public record ComponentStatus(
     /** The value to use when nothing is known about the components. */
     public static final ComponentStatus UNKNOWN =
             new ComponentStatus(
-                    Map.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null, Map.of(),
-                    Map.of(), Map.of());
+                    Map.of(), Set.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null,
+                    Map.of(), Map.of(), Map.of());
 
     /** Returns the number of etcd members that count toward the quorum. */
     int etcdVoters() {

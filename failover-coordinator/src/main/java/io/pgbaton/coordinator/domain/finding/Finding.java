@@ -21,6 +21,8 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
         POOL_SHUT("pool-shut", Duration.ofSeconds(3)),
         POOL_PAUSED("pool-paused", Duration.ofSeconds(15)),
         MONITOR_MISSING("monitor-missing", Duration.ofSeconds(15)),
+        MONITOR_OVERLOADED("monitor-overloaded", Duration.ofSeconds(15)),
+        NODE_SLOW("node-slow", Duration.ofSeconds(10)),
         ETCD_MEMBER_MISSING("etcd-member-missing", Duration.ofSeconds(20)),
         ETCD_FULL(EtcdAlerts.FULL, Duration.ofSeconds(30)),
         ETCD_LEARNER("etcd-learner", Duration.ofSeconds(45)),

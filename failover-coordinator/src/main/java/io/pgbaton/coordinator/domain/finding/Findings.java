@@ -38,6 +38,7 @@ public final class Findings {
         WaitingWrites.of(spec, topology, judgement, evidence).ifPresent(found::add);
         found.addAll(
                 MissingStandbys.of(spec, topology.primary(), evidence, following, toldElsewhere));
+        found.addAll(SlowNodes.of(spec, evidence));
         found.addAll(ofParts(spec, topology, evidence, parts));
         if (acceptsNewConnections(judgement.verdict())) {
             found.addAll(shutPools(parts));

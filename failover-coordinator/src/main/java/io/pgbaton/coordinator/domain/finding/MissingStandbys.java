@@ -40,7 +40,8 @@ final class MissingStandbys {
                         .ifPresent(found::add);
             } else if (evidence.state(node.name()).filter(MissingStandbys::isHeld).isPresent()) {
                 found.add(held(node.name(), primary, evidence));
-            } else if (!hasUnreadableReceiver(evidence, node.name())) {
+            } else if (!hasUnreadableReceiver(evidence, node.name())
+                    && !isUnknown(spec, evidence, node.name())) {
                 found.add(
                         Finding.warning(
                                 Kind.STANDBY_MISSING,
@@ -55,6 +56,16 @@ final class MissingStandbys {
             }
         }
         return found;
+    }
+
+    /**
+     * Returns whether a standby's state is unknown because the node is slow, or because no monitor
+     * reports anything. Other findings name those causes.
+     */
+    private static boolean isUnknown(ClusterSpec spec, Evidence evidence, String node) {
+        return evidence.state(node).isEmpty()
+                && (SlowNodes.isSlow(spec, evidence, node)
+                        || evidence.of(node).values().stream().noneMatch(AgedObservation::fresh));
     }
 
     /**

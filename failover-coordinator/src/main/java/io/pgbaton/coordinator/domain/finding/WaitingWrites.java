@@ -54,7 +54,10 @@ final class WaitingWrites {
                 || (ended.isEmpty() && without.size() < Math.max(1, fresh.size()))) {
             return Optional.empty();
         }
-        String unproven = monitorOnlyCause(topology.primary(), ended, without);
+        String unproven =
+                isOnlySlow(spec, topology, evidence, ended.keySet())
+                        ? topology.primary() + " responds slowly"
+                        : monitorOnlyCause(topology.primary(), ended, without);
         if (unproven != null) {
             return Optional.of(
                     Finding.warning(
@@ -71,6 +74,28 @@ final class WaitingWrites {
                                 ? hangingCommitsText(spec, topology, evidence)
                                 : "writes are failing: "
                                         + why(topology.primary(), ended, without)));
+    }
+
+    /** Returns whether a slow primary is the only known reason why the heartbeats fail. */
+    private static boolean isOnlySlow(
+            ClusterSpec spec, Topology topology, Evidence evidence, Set<HeartbeatOutcome> ended) {
+        return SlowNodes.isSlow(spec, evidence, topology.primary())
+                && !ended.contains(HeartbeatOutcome.DISK_FULL)
+                && !ended.contains(HeartbeatOutcome.READ_ONLY)
+                && evidence.state(topology.primary())
+                        .filter(state -> lacksStandbys(topology.rule(), streaming(state)))
+                        .isEmpty();
+    }
+
+    private static boolean lacksStandbys(QuorumRule rule, Set<String> streaming) {
+        return rule.synchronous() && !rule.acknowledgedBy(streaming);
+    }
+
+    private static Set<String> streaming(NodeState primary) {
+        return primary.senders().stream()
+                .filter(sender -> sender.state().equals("streaming"))
+                .map(NodeState.Sender::name)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -130,14 +155,8 @@ final class WaitingWrites {
         String primary = topology.primary();
         QuorumRule rule = topology.rule();
         @Nullable NodeState state = evidence.state(primary).orElse(null);
-        Set<String> streaming =
-                state == null
-                        ? Set.of()
-                        : state.senders().stream()
-                                .filter(sender -> sender.state().equals("streaming"))
-                                .map(NodeState.Sender::name)
-                                .collect(Collectors.toSet());
-        if (rule.synchronous() && !rule.acknowledgedBy(streaming)) {
+        Set<String> streaming = state == null ? Set.of() : streaming(state);
+        if (lacksStandbys(rule, streaming)) {
             List<String> missing =
                     spec.nodes().stream()
                             .filter(ClusterSpec.Node::promotable)

@@ -116,12 +116,14 @@ public final class HeartbeatWriter implements AutoCloseable {
         try {
             open.query(ROOM, timeout);
         } catch (NodeException e) {
-            // The commit succeeded, and another error, such as a limit on temporary files, does not
-            // mean a full disk.
-            if (e.kind() == Kind.SQL && !DISK_FULL.equals(e.sqlState())) {
-                return HeartbeatResult.COMMITTED;
+            if (DISK_FULL.equals(e.sqlState())) {
+                throw e;
             }
-            throw e;
+            // The commit succeeded, and a timeout or another error, such as a limit on temporary
+            // files, does not mean a full disk.
+            if (e.kind() != Kind.SQL) {
+                drop();
+            }
         }
         return HeartbeatResult.COMMITTED;
     }

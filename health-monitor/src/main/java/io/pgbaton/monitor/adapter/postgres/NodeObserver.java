@@ -4,160 +4,195 @@ import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.NodeException.Kind;
-import io.pgbaton.connect.node.Rows;
-import io.pgbaton.connect.node.Session;
-import io.pgbaton.events.NodeState;
-import io.pgbaton.monitor.adapter.postgres.NodeStateReader.Slow;
-import io.pgbaton.monitor.adapter.postgres.ProbeQuery.Readable;
+import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes one node over a connection that stays open between probes. If a probe finds the connection
- * broken, it reconnects immediately, so that a dead node is reported as refused by that probe and
- * not only by the next one. Used by a single thread.
+ * Probes one node over a connection that stays open between probes. A probe that times out leaves
+ * its query running, and a later probe returns the answer, so a slow server needs no new login
+ * (docs/decisions/0142). Used by a single thread.
  */
 public final class NodeObserver implements AutoCloseable {
 
-    private static final int DIALS = 3;
-    private static final long FULL_EACH = Duration.ofSeconds(1).toNanos();
+    /**
+     * How long a query is unanswered before one login begins beside it, in case the connection is
+     * dead or the node's address has changed.
+     */
+    private static final Duration LOGIN_AFTER = Duration.ofSeconds(1);
 
     private final NodeDialer dialer;
     private final NodeAddress address;
     private final Login login;
-    private final Supplier<Instant> wall;
-    private final LongSupplier nanos;
-    private final Runnable onBreak;
+    private final Limits limits;
+    private final Clock clock;
+    private final Background background;
+    private final Runnable onNews;
 
-    private volatile @Nullable Session session;
+    private final List<ProbeAttempt> pending = new ArrayList<>();
+    private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
+    private volatile @Nullable ProbeConnection kept;
     private volatile boolean probing;
-    private Slow slow = Slow.UNKNOWN;
-    private long nextFull;
-    private PreparedProbes prepared = new PreparedProbes();
+
+    private record Ended(ProbeAttempt attempt, ProbeResult result) {
+
+        boolean isSilent() {
+            return result instanceof ProbeResult.Failed failed
+                    && failed.outcome() == ProbeOutcome.SILENT;
+        }
+    }
+
+    /** The times after which an unanswered login or statement is given up. */
+    public record Limits(Duration login, Duration statement) {
+
+        /** Returns limits within which any answer arrives that counts as a sign of life. */
+        public static Limits of(Duration probeTimeout, Duration silence) {
+            Duration login = Collections.max(List.of(Duration.ofSeconds(3), probeTimeout));
+            return new Limits(login, Collections.max(List.of(login, silence.multipliedBy(2))));
+        }
+    }
 
     /**
      * Creates an observer without connecting.
      *
-     * @param onBreak called when the open connection breaks between two probes; must not block
+     * @param onNews called when the connection breaks or a late result arrives between two probes;
+     *     must not block
      */
     public NodeObserver(
             NodeDialer dialer,
             NodeAddress address,
             Login login,
-            Supplier<Instant> wall,
-            LongSupplier nanos,
-            Runnable onBreak) {
+            Limits limits,
+            Clock clock,
+            Background background,
+            Runnable onNews) {
         this.dialer = dialer;
         this.address = address;
         this.login = login;
-        this.wall = wall;
-        this.nanos = nanos;
-        this.onBreak = onBreak;
+        this.limits = limits;
+        this.clock = clock;
+        this.background = background;
+        this.onNews = onNews;
     }
 
     /**
-     * Probes the node once. Makes up to three attempts, in which each connect and each query takes
-     * at most {@code timeout}.
+     * Probes the node once, or continues to wait for an earlier probe's answer.
+     *
+     * @param timeout how long to wait for each response of the node, not counting the monitor's own
+     *     stalls
+     * @param deciding whether to try a new connection beside any unanswered ones, on which TCP's
+     *     retransmission backoff can outlast an outage
      */
-    public ProbeResult probe(Duration timeout) {
+    public ProbeResult probe(Duration timeout, boolean deciding) {
         probing = true;
         try {
-            return dialing(timeout);
+            return await(timeout, deciding);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new ProbeResult.Failed(
+                    ProbeOutcome.SILENT, address + ": the probe was interrupted");
         } finally {
             probing = false;
-            Session now = session;
-            if (now != null && !now.isOpen()) {
-                broken(now);
+            ProbeConnection now = kept;
+            if (now != null && !now.session().isOpen()) {
+                onNews.run();
             }
         }
     }
 
-    private ProbeResult dialing(Duration timeout) {
-        NodeException last = null;
-        for (int dial = 0; dial < DIALS; dial++) {
-            try {
-                return new ProbeResult.Answered(ask(open(timeout), timeout));
-            } catch (NodeException e) {
-                last = e;
-                if (e.kind() != Kind.SQL) {
-                    drop();
+    private ProbeResult await(Duration timeout, boolean deciding) throws InterruptedException {
+        long began = clock.awakeNanos();
+        ProbeAttempt own = null;
+        while (true) {
+            if (own == null && ended.isEmpty() && (deciding || isAttemptDue())) {
+                own = begin();
+            }
+            long progress =
+                    pending.stream().mapToLong(ProbeAttempt::progressAt).reduce(began, Math::max);
+            long left = progress + timeout.toNanos() - clock.awakeNanos();
+            Ended next = background.poll(ended, Duration.ofNanos(Math.max(0, left)));
+            if (next == null) {
+                if (left <= 0) {
+                    return new ProbeResult.Failed(
+                            ProbeOutcome.SILENT,
+                            address + " did not answer within " + timeout.toMillis() + " ms");
                 }
-                if (e.kind() != Kind.BROKEN) {
-                    return ProbeResult.of(e);
+            } else if (pending.remove(next.attempt())) {
+                if (!next.isSilent()) {
+                    abandonPending();
+                    kept = next.attempt().connection();
+                    return next.result();
+                }
+                // An earlier attempt that has reached its limit does not shorten this probe.
+                if (next.attempt() == own) {
+                    return next.result();
                 }
             }
         }
-        return ProbeResult.of(
-                last == null
-                        ? new NodeException(Kind.BROKEN, null, address + " closed the connection")
-                        : last);
     }
 
-    private NodeState ask(Session to, Duration timeout) throws NodeException {
+    private boolean isAttemptDue() {
+        long overdue = clock.awakeNanos() - LOGIN_AFTER.toNanos();
+        return pending.stream()
+                .allMatch(attempt -> !attempt.needsLogin() && attempt.progressAt() <= overdue);
+    }
+
+    private ProbeAttempt begin() {
+        ProbeAttempt attempt = new ProbeAttempt(kept, this::connect, clock, limits.statement());
+        kept = null;
+        pending.add(attempt);
+        background.start(() -> run(attempt));
+        return attempt;
+    }
+
+    private void run(ProbeAttempt attempt) {
+        ProbeResult result;
         try {
-            return askOnce(to, timeout);
-        } catch (NodeException e) {
-            if (e.kind() != Kind.SQL) {
-                throw e;
-            }
-            // The node was promoted during the query, or a table or privilege is gone. Retry with
-            // the minimal query.
-            slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
-            return askOnce(to, timeout);
+            result = attempt.run();
+        } catch (RuntimeException e) {
+            attempt.abandon();
+            result = new ProbeResult.NotProbed("the probe failed with " + e);
+        }
+        Ended end = new Ended(attempt, result);
+        boolean awaited = probing;
+        ended.add(end);
+        if (!awaited && !end.isSilent()) {
+            onNews.run();
         }
     }
 
-    private NodeState askOnce(Session to, Duration timeout) throws NodeException {
-        boolean full = nanos.getAsLong() >= nextFull;
-        Readable readable = slow.readable();
-        Rows rows = prepared.execute(to, ProbeQuery.sql(readable, full), timeout);
-        if (full) {
-            slow = NodeStateReader.slowValues(rows);
-            boolean gained = !slow.readable().equals(readable);
-            nextFull = gained ? 0 : nanos.getAsLong() + FULL_EACH;
-        }
-        return NodeStateReader.state(rows, slow, wall.get());
-    }
-
-    private Session open(Duration timeout) throws NodeException {
-        Session kept = session;
-        if (kept != null && kept.isOpen()) {
-            return kept;
-        }
-        slow = Slow.UNKNOWN;
-        nextFull = 0;
-        prepared = new PreparedProbes();
-        Session fresh = dialer.connect(address, login, timeout);
-        session = fresh;
-        fresh.onClosed(() -> broken(fresh));
+    private ProbeConnection connect() throws NodeException {
+        ProbeConnection fresh =
+                new ProbeConnection(dialer.connect(address, login, limits.login()), clock);
+        fresh.session()
+                .onClosed(
+                        () -> {
+                            if (kept == fresh && !probing) {
+                                onNews.run();
+                            }
+                        });
         return fresh;
     }
 
-    private void broken(Session which) {
-        if (session == which && !probing) {
-            onBreak.run();
-        }
-    }
-
-    private void drop() {
-        Session old = session;
-        session = null;
-        if (old != null) {
-            old.abort();
-        }
+    private void abandonPending() {
+        pending.forEach(ProbeAttempt::abandon);
+        pending.clear();
     }
 
     @Override
     public void close() {
-        Session old = session;
-        session = null;
+        abandonPending();
+        ProbeConnection old = kept;
+        kept = null;
         if (old != null) {
-            old.close();
+            old.session().close();
         }
     }
 }

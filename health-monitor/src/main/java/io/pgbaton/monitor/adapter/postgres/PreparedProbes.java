@@ -1,7 +1,6 @@
 package io.pgbaton.monitor.adapter.postgres;
 
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,14 +15,21 @@ final class PreparedProbes {
 
     private final Map<String, String> names = new HashMap<>();
 
-    /** Executes a statement, preparing it first if this session has not run it before. */
-    Rows execute(Session session, String sql, Duration timeout) throws NodeException {
+    /**
+     * Prepares a statement unless this session already has, and returns the command that executes
+     * it.
+     *
+     * @param onPrepared called if the statement had to be prepared
+     */
+    String prepare(Session session, String sql, Duration timeout, Runnable onPrepared)
+            throws NodeException {
         String name = names.get(sql);
         if (name == null) {
             name = "pgbaton_probe_" + (names.size() + 1);
             session.query("prepare " + name + " as " + sql, timeout);
             names.put(sql, name);
+            onPrepared.run();
         }
-        return session.query("execute " + name, timeout);
+        return "execute " + name;
     }
 }

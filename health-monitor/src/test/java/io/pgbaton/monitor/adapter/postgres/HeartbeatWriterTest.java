@@ -108,6 +108,15 @@ class HeartbeatWriterTest {
     }
 
     @Test
+    void shouldReportACommitWhoseFreeSpaceTestTimesOut() {
+        // Given
+        failing.put(ROOM, new NodeException(Kind.SILENT, null, "no answer"));
+
+        // Then
+        assertThat(write()).isEqualTo(HeartbeatResult.COMMITTED);
+    }
+
+    @Test
     void shouldReportReadOnlyIfTheNodeRejectsWrites() {
         // Given
         failing.put(UPSERT, sql("25006"));

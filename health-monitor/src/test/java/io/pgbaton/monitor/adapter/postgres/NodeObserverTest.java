@@ -12,6 +12,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.monitor.VirtualTime;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,14 +43,15 @@ class NodeObserverTest {
     private final List<String> asked = new ArrayList<>();
     private static final Duration TIMEOUT = Duration.ofMillis(400);
 
-    private long nanos;
+    private final VirtualTime time = new VirtualTime(NOW.toEpochMilli());
     private final NodeObserver observer =
             new NodeObserver(
                     (address, login, timeout) -> connect(),
                     new NodeAddress("pg1", "127.0.0.11", 5432),
                     new Login(new Role("m", Path.of("m")), "postgres", "test", false),
-                    () -> NOW,
-                    () -> nanos,
+                    NodeObserver.Limits.of(TIMEOUT, Duration.ofSeconds(3)),
+                    time,
+                    time,
                     () -> {});
 
     private static ProbeOutcome outcome(ProbeResult result) {
@@ -61,9 +63,9 @@ class NodeObserverTest {
         // Given
         connects.addAll(List.of("well", Kind.REFUSED));
         queries.addAll(List.of(primary(false), Kind.BROKEN));
-        observer.probe(TIMEOUT);
+        observer.probe(TIMEOUT, false);
         // When
-        ProbeResult second = observer.probe(TIMEOUT);
+        ProbeResult second = observer.probe(TIMEOUT, false);
         // Then
         assertThat(outcome(second)).isEqualTo(ProbeOutcome.REFUSED);
     }
@@ -74,7 +76,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well", Kind.BROKEN, "well"));
         queries.addAll(List.of(Kind.BROKEN, Kind.BROKEN));
         // When
-        ProbeResult result = observer.probe(TIMEOUT);
+        ProbeResult result = observer.probe(TIMEOUT, false);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -85,7 +87,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well"));
         queries.addAll(List.of(Kind.SILENT));
         // When
-        ProbeResult result = observer.probe(TIMEOUT);
+        ProbeResult result = observer.probe(TIMEOUT, false);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -96,10 +98,10 @@ class NodeObserverTest {
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), primary(true)));
         // When
-        observer.probe(TIMEOUT);
-        observer.probe(TIMEOUT);
-        nanos += Duration.ofMillis(250).toNanos();
-        observer.probe(TIMEOUT);
+        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, false);
+        time.runUntil(Duration.ofMillis(250).toNanos(), () -> false);
+        observer.probe(TIMEOUT, false);
         // Then
         assertThat(asked.get(0)).doesNotContain("pg_file_settings where", "from pgbaton.heartbeat");
         assertThat(asked.get(1)).contains("pg_file_settings where", "from pgbaton.heartbeat");
@@ -113,7 +115,7 @@ class NodeObserverTest {
         queries.addAll(List.of(primary(false), primary(false), Kind.BROKEN, primary(false)));
         // When
         for (int probe = 0; probe < 3; probe++) {
-            observer.probe(TIMEOUT);
+            observer.probe(TIMEOUT, false);
         }
         // Then
         assertThat(preparations).isEqualTo(3);
@@ -124,10 +126,10 @@ class NodeObserverTest {
         // Given
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), Kind.SQL, primary(false)));
-        observer.probe(TIMEOUT);
-        observer.probe(TIMEOUT);
+        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, false);
         // When
-        ProbeResult result = observer.probe(TIMEOUT);
+        ProbeResult result = observer.probe(TIMEOUT, false);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.ANSWERED);
         assertThat(asked.getLast()).doesNotContain("pgbaton.heartbeat");
@@ -139,7 +141,7 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(primary(false));
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT)).state();
+        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT, false)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(26);
         assertThat(state.inRecovery()).isFalse();
@@ -154,7 +156,7 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(standby());
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT)).state();
+        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT, false)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(3);
         assertThat(state.receiver())

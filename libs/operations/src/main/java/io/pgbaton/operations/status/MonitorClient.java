@@ -39,12 +39,15 @@ public final class MonitorClient implements AutoCloseable {
      * @param at the monitor's wall-clock time; null if it did not report one
      * @param news the monitor's count of the changes that it has observed; null if it did not
      *     report one
+     * @param overloaded whether the monitor gets too little CPU time to report timeouts; null if it
+     *     does not measure that
      * @param nodes its newest observation of each node
      * @param pools its newest observation of each pool
      */
     public record Answer(
             @Nullable Instant at,
             @Nullable Long news,
+            @Nullable Boolean overloaded,
             List<NodeObserved> nodes,
             List<PoolObserved> pools) {
 

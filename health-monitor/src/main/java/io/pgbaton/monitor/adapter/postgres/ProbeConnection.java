@@ -1,0 +1,75 @@
+package io.pgbaton.monitor.adapter.postgres;
+
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.NodeException.Kind;
+import io.pgbaton.connect.node.Rows;
+import io.pgbaton.connect.node.Session;
+import io.pgbaton.monitor.adapter.postgres.NodeStateReader.Slow;
+import io.pgbaton.monitor.adapter.postgres.ProbeQuery.Readable;
+import io.pgbaton.monitor.domain.Clock;
+import io.pgbaton.monitor.domain.ProbeResult;
+import java.time.Duration;
+
+/** A session on which a node is probed. Used by one thread at a time. */
+final class ProbeConnection {
+
+    private static final long FULL_EACH = Duration.ofSeconds(1).toNanos();
+
+    private final Session session;
+    private final Clock clock;
+    private final PreparedProbes prepared = new PreparedProbes();
+    private Slow slow = Slow.UNKNOWN;
+    private long nextFull;
+
+    ProbeConnection(Session session, Clock clock) {
+        this.session = session;
+        this.clock = clock;
+    }
+
+    Session session() {
+        return session;
+    }
+
+    /**
+     * Reads the node's state.
+     *
+     * @param timeout the time after which an unanswered statement closes the session
+     * @param onProgress called when the node has answered a statement, but another must follow
+     */
+    ProbeResult.Answered ask(Duration timeout, Runnable onProgress) throws NodeException {
+        try {
+            return askOnce(timeout, onProgress);
+        } catch (NodeException e) {
+            if (e.kind() != Kind.SQL) {
+                throw e;
+            }
+            // The node was promoted during the query, or a table or privilege is gone. Retry with
+            // the minimal query.
+            slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
+            onProgress.run();
+            return askOnce(timeout, onProgress);
+        }
+    }
+
+    private ProbeResult.Answered askOnce(Duration timeout, Runnable onProgress)
+            throws NodeException {
+        boolean full = clock.nanos() >= nextFull;
+        Readable readable = slow.readable();
+        String execute =
+                prepared.prepare(session, ProbeQuery.sql(readable, full), timeout, onProgress);
+        long sent = clock.nanos();
+        long stalledBefore = clock.stalledNanos();
+        Rows rows = session.query(execute, timeout);
+        long stalled = clock.stalledNanos() - stalledBefore;
+        long latency = Math.max(0, clock.nanos() - sent - stalled);
+        if (full) {
+            slow = NodeStateReader.slowValues(rows);
+            boolean gained = !slow.readable().equals(readable);
+            nextFull = gained ? 0 : clock.nanos() + FULL_EACH;
+        }
+        return new ProbeResult.Answered(
+                NodeStateReader.state(rows, slow, clock.now()),
+                Duration.ofNanos(latency),
+                Duration.ofNanos(stalled));
+    }
+}

@@ -1,0 +1,164 @@
+package io.pgbaton.lab.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.events.AlertOpened;
+import io.pgbaton.events.RecoveryStarted;
+import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.cluster.EtcdJsonClient;
+import io.pgbaton.lab.cluster.LabAdoption;
+import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.drill.Health;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that slow nodes, and slow or unreachable monitors, cause accurate alerts and no failover.
+ * The cluster is idle, and its nodes are 50 ms apart.
+ */
+@Tag("long-monitoring")
+class SlownessIT {
+
+    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final List<String> VANTAGES = List.of("a", "b", "c");
+    private static final List<String> MONITORS = List.of("monitor-a", "monitor-b", "monitor-c");
+
+    private static Lab lab;
+    private static EtcdJsonClient etcd;
+
+    private PgbatonReports reports;
+    private Topology before;
+
+    @BeforeAll
+    static void startLab() {
+        lab = Lab.builder().withoutPools(3).regions(50).start();
+        etcd = new EtcdJsonClient(lab);
+        LabAdoption.adopt(lab, "0s");
+    }
+
+    @AfterAll
+    static void stopLab() {
+        lab.close();
+    }
+
+    @BeforeEach
+    void awaitWhole() {
+        Health.await(lab);
+        LabAdoption.cli(lab, "status", "--wait", "50s");
+        reports = new PgbatonReports(lab);
+        before = topology();
+    }
+
+    @AfterEach
+    void stopListening() {
+        reports.close();
+    }
+
+    @Test
+    void shouldKeepAnIdlePrimaryThatOnlyTheMonitorsCannotReach() throws IOException {
+        // Given
+        long redials = redials();
+
+        // When
+        MONITORS.forEach(monitor -> lab.cutBetween(monitor, before.primary()));
+        try {
+            await().atMost(SOON)
+                    .until(() -> redials() >= redials + 3 || !topology().equals(before));
+        } finally {
+            MONITORS.forEach(monitor -> lab.healBetween(monitor, before.primary()));
+        }
+
+        // Then
+        reports.awaitHealthy();
+        assertNoFailover();
+    }
+
+    @Test
+    void shouldWarnThatAStarvedPrimaryIsSlow() {
+        // When
+        try (Starvation starved = starve(List.of(before.primary()), 20, 500)) {
+            // Then
+            reports.awaitAlert("node-slow", before.primary());
+            starved.awaitPeriods(60);
+            assertThat(LabAdoption.cli(lab, "status")).contains(before.primary() + " is slow");
+        }
+        reports.awaitResolved("node-slow", before.primary());
+        assertThat(alerts()).doesNotContain("no-writes", "node-not-seen");
+        assertNoFailover();
+    }
+
+    /** These monitors may be too starved even to say so, and are then reported as missing. */
+    @Test
+    void shouldBlameOnlyTheMonitorsWhileTheyHardlyRun() {
+        // When: for longer than any alert about a node needs to fire
+        try (Starvation starved = starve(MONITORS, 50, 3500)) {
+            starved.awaitPeriods(14);
+        }
+
+        // Then
+        reports.awaitHealthy();
+        assertThat(alerts()).isNotEmpty().isSubsetOf("monitor-overloaded", "monitor-missing");
+        assertNoFailover();
+    }
+
+    @Test
+    void shouldReplaceAKilledPrimaryWhileTheMonitorsReportThemselvesAsOverloaded() {
+        // Given
+        try (Starvation _ = starve(MONITORS, 300, 1200)) {
+            VANTAGES.forEach(vantage -> reports.awaitAlert("monitor-overloaded", vantage));
+
+            // When
+            lab.kill(before.primary());
+
+            // Then
+            await().atMost(SOON).until(() -> !topology().primary().equals(before.primary()));
+        } finally {
+            lab.restart(before.primary());
+        }
+        VANTAGES.forEach(vantage -> reports.awaitResolved("monitor-overloaded", vantage));
+    }
+
+    private static Starvation starve(List<String> hosts, long runningMillis, long periodMillis) {
+        return new Starvation(
+                lab, hosts, Duration.ofMillis(runningMillis), Duration.ofMillis(periodMillis));
+    }
+
+    private List<String> alerts() {
+        return reports.events().stream()
+                .filter(AlertOpened.class::isInstance)
+                .map(event -> ((AlertOpened) event).alert())
+                .toList();
+    }
+
+    private void assertNoFailover() {
+        assertThat(reports.events()).noneMatch(RecoveryStarted.class::isInstance);
+        assertThat(topology().epoch()).isEqualTo(before.epoch());
+    }
+
+    private static long redials() throws IOException {
+        long count = 0;
+        for (Path log : lab.logs("coordinator-1")) {
+            count +=
+                    Files.readAllLines(log).stream()
+                            .filter(line -> line.contains("forced the voters to reconnect"))
+                            .count();
+        }
+        return count;
+    }
+
+    private static Topology topology() {
+        return etcd.get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
+    }
+}
