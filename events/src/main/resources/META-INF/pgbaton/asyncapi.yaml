@@ -217,6 +217,7 @@ components:
               outcome: COMMITTED
               ageMillis: 60000
               detail: a detail
+              sinceTimeoutMillis: 500
             stalledMillis: 250
     io.pgbaton.pool.observed:
       name: io.pgbaton.pool.observed

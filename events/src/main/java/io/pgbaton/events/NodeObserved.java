@@ -153,9 +153,22 @@ public record NodeObserved(
      * @param ageMillis the time since the first of them was sent, by the monitor's monotonic clock
      * @param detail why the latest heartbeat was not committed; null if it was, or if the monitor
      *     does not report a reason
+     * @param sinceTimeoutMillis for unanswered heartbeats, the time since a commit last timed out;
+     *     it keeps growing while the monitor cannot log in again. Null for any other outcome, or if
+     *     the monitor does not report it
      */
     public record Heartbeat(
-            long epoch, HeartbeatOutcome outcome, long ageMillis, @Nullable String detail) {
+            long epoch,
+            HeartbeatOutcome outcome,
+            long ageMillis,
+            @Nullable String detail,
+            @Nullable Long sinceTimeoutMillis) {
+
+        /** Creates a heartbeat result without the time since a timeout. */
+        public Heartbeat(
+                long epoch, HeartbeatOutcome outcome, long ageMillis, @Nullable String detail) {
+            this(epoch, outcome, ageMillis, detail, null);
+        }
 
         /** Creates a heartbeat result without a failure reason. */
         public Heartbeat(long epoch, HeartbeatOutcome outcome, long ageMillis) {

@@ -33,7 +33,7 @@ final class Examples {
                             "a detail",
                             state(),
                             new NodeObserved.Heartbeat(
-                                    1, HeartbeatOutcome.COMMITTED, 60_000, "a detail"),
+                                    1, HeartbeatOutcome.COMMITTED, 60_000, "a detail", 500L),
                             250L);
             case POOL_OBSERVED ->
                     new PoolObserved(

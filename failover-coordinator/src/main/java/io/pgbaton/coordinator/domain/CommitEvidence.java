@@ -31,6 +31,8 @@ import java.util.stream.Collectors;
  * @param readOnly the vantages whose latest heartbeats failed with SQLSTATE 25006
  * @param hanging how long a majority of the configured vantages has had answers to its probes but
  *     not to its heartbeats; otherwise zero
+ * @param sinceTimeout the time within which a commit of each vantage of a majority has timed out;
+ *     otherwise zero
  * @param dry how long so many voters have received nothing that the others cannot acknowledge a
  *     commit under any quorum rule; otherwise zero
  * @param lines one line of text for each vantage whose heartbeats do not commit
@@ -39,6 +41,7 @@ record CommitEvidence(
         SortedSet<String> diskFull,
         SortedSet<String> readOnly,
         Duration hanging,
+        Duration sinceTimeout,
         Duration dry,
         List<String> lines) {
 
@@ -46,6 +49,7 @@ record CommitEvidence(
         SortedSet<String> diskFull = new TreeSet<>();
         SortedSet<String> readOnly = new TreeSet<>();
         List<Duration> hanging = new ArrayList<>();
+        List<Duration> timeouts = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         Map<String, AgedObservation> sightings = evidence.of(topology.primary());
         for (String vantage : spec.failover().vantages()) {
@@ -60,7 +64,11 @@ record CommitEvidence(
             switch (heartbeat.outcome()) {
                 case DISK_FULL -> diskFull.add(vantage);
                 case READ_ONLY -> readOnly.add(vantage);
-                case UNANSWERED -> hanging.add(hangingFor(sighting, heartbeat));
+                case UNANSWERED -> {
+                    hanging.add(hangingFor(sighting, heartbeat));
+                    Long since = heartbeat.sinceTimeoutMillis();
+                    timeouts.add(since == null ? Duration.ZERO : sighting.age().plusMillis(since));
+                }
                 case COMMITTED, FAILED -> {}
             }
             if (heartbeat.outcome() != HeartbeatOutcome.COMMITTED) {
@@ -68,11 +76,13 @@ record CommitEvidence(
             }
         }
         hanging.sort(Comparator.reverseOrder());
+        timeouts.sort(Comparator.naturalOrder());
         int majority = spec.failover().majority();
         return new CommitEvidence(
                 diskFull,
                 readOnly,
                 hanging.size() < majority ? Duration.ZERO : hanging.get(majority - 1),
+                timeouts.size() < majority ? Duration.ZERO : timeouts.get(majority - 1),
                 votersIdleFor(topology, evidence),
                 lines);
     }

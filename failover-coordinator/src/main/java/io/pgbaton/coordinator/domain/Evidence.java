@@ -59,10 +59,19 @@ public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
      * Returns the latest state that a node reported to any vantage, or empty if no report is fresh.
      */
     public Optional<NodeState> state(String node) {
+        return answer(node).map(s -> Objects.requireNonNull(s.seen().state()));
+    }
+
+    /**
+     * Returns a node's fresh answer to the probe that was sent last. A late answer may arrive after
+     * it.
+     */
+    Optional<AgedObservation> answer(String node) {
         return of(node).values().stream()
                 .filter(s -> s.fresh() && s.answered())
-                .min(Comparator.comparing(AgedObservation::age))
-                .map(s -> Objects.requireNonNull(s.seen().state()));
+                .min(
+                        Comparator.comparingDouble(
+                                s -> s.age().toNanos() / 1e6 + s.seen().latencyMillis()));
     }
 
     /**
@@ -75,5 +84,25 @@ public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
                 .filter(s -> s.name().equals(standby) && s.state().equals("streaming"))
                 .map(NodeState.Sender::lagBytes)
                 .findFirst();
+    }
+
+    /**
+     * Returns the latency of the slowest node, as the median of its fresh answers; zero without
+     * any.
+     */
+    public Duration slowestLatency() {
+        double slowest = 0;
+        for (Map<String, AgedObservation> sightings : byNode.values()) {
+            double[] millis =
+                    sightings.values().stream()
+                            .filter(s -> s.fresh() && s.answered())
+                            .mapToDouble(s -> s.seen().latencyMillis())
+                            .sorted()
+                            .toArray();
+            if (millis.length > 0) {
+                slowest = Math.max(slowest, millis[millis.length / 2]);
+            }
+        }
+        return Duration.ofMillis(Math.round(slowest));
     }
 }

@@ -108,7 +108,8 @@ public final class Judge {
             return new Verdict.Restarting();
         }
         if (commits.stuckFor().compareTo(spec.failover().silence()) >= 0) {
-            return new Verdict.Stuck(commits.stuckFor());
+            return new Verdict.Stuck(
+                    commits.stuckFor(), voters.starved() ? Duration.ZERO : commits.sinceTimeout());
         }
         if (commits.diskFull().size() >= majority) {
             return new Verdict.DiskFull();

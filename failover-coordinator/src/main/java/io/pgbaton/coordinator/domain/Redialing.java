@@ -89,9 +89,10 @@ public sealed interface Redialing {
      * enough voters reconnected.
      */
     default boolean stillStuck(Verdict verdict, Duration silence, long nanos) {
-        return verdict instanceof Verdict.Stuck(Duration lasted)
+        return verdict instanceof Verdict.Stuck(Duration lasted, Duration unconfirmed)
                 && this instanceof Done done
                 && done.since(nanos).compareTo(silence) >= 0
-                && lasted.compareTo(done.since(nanos)) >= 0;
+                && lasted.compareTo(done.since(nanos)) >= 0
+                && unconfirmed.compareTo(done.since(nanos)) < 0;
     }
 }

@@ -45,8 +45,16 @@ public sealed interface Verdict {
      * reconnect does not help ({@link Redialing}).
      *
      * @param lasted the duration of the stall, according to both the vantages and the voters
+     * @param unconfirmed how long ago the stall was last confirmed by a commit that timed out or by
+     *     starved voters, and not merely by the monitors' failure to log in
      */
-    record Stuck(Duration lasted) implements Verdict {}
+    record Stuck(Duration lasted, Duration unconfirmed) implements Verdict {
+
+        /** Creates the verdict for a stall that is confirmed now. */
+        public Stuck(Duration lasted) {
+            this(lasted, Duration.ZERO);
+        }
+    }
 
     /** The primary responds, but is out of disk space (SQLSTATE 53100). */
     record DiskFull() implements Verdict {}

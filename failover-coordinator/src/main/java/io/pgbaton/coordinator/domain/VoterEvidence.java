@@ -62,7 +62,7 @@ record VoterEvidence(
             } else if (!state.get().inRecovery() || receiver == null || !hears(receiver)) {
                 if (reconnecting.contains(voter)) {
                     lines.add(voter + ": reconnecting");
-                } else if (answersOnlyLate(evidence, voter)) {
+                } else if (answeredTooLate(evidence, voter)) {
                     lines.add(voter + ": responds too slowly to confirm that it is disconnected");
                 } else {
                     cutOff.add(voter);
@@ -104,13 +104,13 @@ record VoterEvidence(
     }
 
     /**
-     * Returns whether each of a voter's answers took so long that its content may have expired.
-     * Such a voter may also be too slow to read the primary's messages.
+     * Returns whether a voter's latest answer took so long that its content may have expired. Such
+     * a voter may also be too slow to read the primary's messages.
      */
-    private static boolean answersOnlyLate(Evidence evidence, String voter) {
-        return evidence.of(voter).values().stream()
-                .filter(sighting -> sighting.fresh() && sighting.answered())
-                .allMatch(sighting -> sighting.answeredAfter(AgedObservation.FRESH));
+    private static boolean answeredTooLate(Evidence evidence, String voter) {
+        return evidence.answer(voter)
+                .filter(sighting -> sighting.answeredAfter(AgedObservation.FRESH))
+                .isPresent();
     }
 
     private static boolean hidden(NodeState.@Nullable Receiver receiver) {

@@ -8,7 +8,6 @@ import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.MemoryStore;
-import io.pgbaton.events.NodeObserved;
 import io.pgbaton.operations.status.MonitorClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -155,7 +154,6 @@ class ObservationLongPollTest {
 
     private void answered(
             String vantage, @Nullable Instant clock, long askedNanos, MonitorClient.Answer answer) {
-        List<NodeObserved> seen = answer.nodes();
         assertThat(clock).as("an open question proves little of the clock").isNull();
         heard.incrementAndGet();
     }

@@ -10,6 +10,7 @@ import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.coordinator.domain.finding.Findings;
 import io.pgbaton.events.HeartbeatOutcome;
+import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
 import java.util.List;
@@ -105,6 +106,47 @@ class SlownessTest {
         // Then
         assertThat(prompt).isInstanceOf(Verdict.Stuck.class);
         assertThat(verdict(Set.of())).isEqualTo(new Verdict.Healthy());
+    }
+
+    /**
+     * After one commit timed out, the monitors keep their probe connections, but cannot log in
+     * again.
+     */
+    @ParameterizedTest
+    @CsvSource({"true, 5000, false", "true, 2000, true", "false, 5000, true"})
+    void shouldConvictAsStuckOnlyIfACommitOrTheVotersConfirmItAfterTheRedial(
+            boolean reconnected, long sinceTimeout, boolean convicted) {
+        // Given
+        seen.answered("pg1", ALL);
+        for (String vantage : ALL) {
+            seen.heartbeat(
+                    "pg1",
+                    vantage,
+                    new NodeObserved.Heartbeat(
+                            3, HeartbeatOutcome.UNANSWERED, 9000, null, sinceTimeout));
+        }
+        (reconnected ? seen.streaming("pg2", "pg3") : seen.cutOff("pg2", "pg3"))
+                .dry("pg2", 9000)
+                .dry("pg3", 9000);
+        Redialing done = new Redialing.Done(VOTERS, Map.of(), 0);
+        Duration silence = SPEC.failover().silence();
+
+        // When, Then
+        assertThat(done.convicts(verdict(Set.of()), TOPOLOGY.rules(), silence, silence.toNanos()))
+                .isEqualTo(convicted);
+    }
+
+    @Test
+    void shouldPreferAPromptAnswerToALateOneThatArrivedAfterIt() {
+        // Given
+        seen.silent("pg1", 9000, ALL)
+                .cutOff("pg2", "pg3")
+                .latency("pg3", 900)
+                .aged("pg3", Duration.ZERO);
+        seen.state("pg3", EvidenceBuilder.standby("streaming", 10L), "b");
+
+        // When, Then
+        assertThat(verdict(Set.of()).convicts()).isFalse();
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome that the heartbeats share
  * @param sinceNanos the time at which the first heartbeat was sent
  * @param lastNanos the time at which the latest heartbeat ended
+ * @param issuedNanos the time at which the latest heartbeat that had a connection ended
  * @param last the result of the latest heartbeat
  */
 public record HeartbeatRun(
@@ -20,6 +21,7 @@ public record HeartbeatRun(
         HeartbeatOutcome outcome,
         long sinceNanos,
         long lastNanos,
+        long issuedNanos,
         HeartbeatResult last) {
 
     /** The age of its latest heartbeat beyond which a run is outdated and no longer reported. */
@@ -49,7 +51,8 @@ public record HeartbeatRun(
             outcome = hangs ? HeartbeatOutcome.UNANSWERED : HeartbeatOutcome.FAILED;
         }
         long since = known == null || known.outcome != outcome ? sentNanos : known.sinceNanos;
-        return new HeartbeatRun(node, epoch, outcome, since, endedNanos, result);
+        long issued = known == null || result.issued() ? endedNanos : known.issuedNanos;
+        return new HeartbeatRun(node, epoch, outcome, since, endedNanos, issued, result);
     }
 
     /** Returns this run as it is reported in an observation, or null if it is stale. */
@@ -60,6 +63,9 @@ public record HeartbeatRun(
                         epoch,
                         outcome,
                         Duration.ofNanos(Math.max(0, nanos - sinceNanos)).toMillis(),
-                        last.detail());
+                        last.detail(),
+                        outcome == HeartbeatOutcome.UNANSWERED
+                                ? Duration.ofNanos(Math.max(0, nanos - issuedNanos)).toMillis()
+                                : null);
     }
 }

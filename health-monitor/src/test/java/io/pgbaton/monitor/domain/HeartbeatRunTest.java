@@ -71,7 +71,7 @@ class HeartbeatRunTest {
         assertThat(second.seen(millis(6000)))
                 .isEqualTo(
                         new NodeObserved.Heartbeat(
-                                3, HeartbeatOutcome.UNANSWERED, 5000, HUNG.detail()));
+                                3, HeartbeatOutcome.UNANSWERED, 5000, HUNG.detail(), 500L));
     }
 
     @Test
