@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.adapter.MonitorDirectory.Monitor;
 import io.pgbaton.operations.status.MonitorClient;
 import java.time.Duration;
@@ -22,7 +23,15 @@ public final class ObservationPull implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(ObservationPull.class);
     private static final Duration EVERY = Duration.ofMillis(100);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
-    private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+
+    /** A timeout closes the connection, and a new one costs a starved monitor a TLS handshake. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /**
+     * The clock in a later response is too imprecise: it would make fresh observations seem old.
+     */
+    private static final Duration PROMPT = Duration.ofMillis(500);
 
     private final MonitorDirectory directory;
     private final BooleanSupplier deciding;
@@ -30,6 +39,7 @@ public final class ObservationPull implements AutoCloseable {
     private final Sink sink;
     private final MonitorClient client;
     private final Map<String, Long> notBefore = new ConcurrentHashMap<>();
+    private final Map<String, Backoff> retries = new ConcurrentHashMap<>();
     private final Thread thread;
 
     /** Receives the monitors' responses. */
@@ -100,15 +110,25 @@ public final class ObservationPull implements AutoCloseable {
                             directory.logRejection(monitor, failure);
                             if (answer != null) {
                                 notBefore.remove(monitor.address());
-                                sink.handleResponse(monitor.vantage(), answer.at(), asked, answer);
+                                retries.remove(monitor.address());
+                                boolean prompt = System.nanoTime() - asked <= PROMPT.toNanos();
+                                sink.handleResponse(
+                                        monitor.vantage(),
+                                        prompt ? answer.at() : null,
+                                        asked,
+                                        answer);
                             } else {
                                 LOG.debugf(
                                         failure,
                                         "health-monitor did not respond vantage=%s",
                                         monitor.vantage());
+                                Backoff retry =
+                                        retries.computeIfAbsent(
+                                                monitor.address(),
+                                                _ -> new Backoff(AFTER_FAILURE, LONGEST_PAUSE));
                                 notBefore.put(
                                         monitor.address(),
-                                        System.nanoTime() + AFTER_FAILURE.toNanos());
+                                        System.nanoTime() + retry.next().toNanos());
                             }
                         });
     }

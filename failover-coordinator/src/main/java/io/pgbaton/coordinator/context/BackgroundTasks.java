@@ -1,7 +1,12 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.domain.Timers;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -12,6 +17,7 @@ public final class BackgroundTasks implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(BackgroundTasks.class);
 
     private final Timers since = new Timers(System::nanoTime);
+    private final Map<String, Backoff> retries = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     /**
@@ -20,6 +26,28 @@ public final class BackgroundTasks implements AutoCloseable {
      * @param again the minimum time between the end of one run and the start of the next
      */
     public void runInBackground(String what, Duration again, Runnable work) {
+        start(what, work, () -> again);
+    }
+
+    /**
+     * Starts a task in the background like {@link #runInBackground}, and pauses longer after each
+     * consecutive failure.
+     *
+     * @param work returns whether it succeeded
+     */
+    public void retryInBackground(
+            String what, Duration first, Duration longest, BooleanSupplier work) {
+        start(
+                what,
+                () -> {
+                    if (work.getAsBoolean()) {
+                        retries.remove(what);
+                    }
+                },
+                () -> retries.computeIfAbsent(what, _ -> new Backoff(first, longest)).next());
+    }
+
+    private void start(String what, Runnable work, Supplier<Duration> pause) {
         if (closed || !since.claimIfDue(what, Timers.FOREVER)) {
             return;
         }
@@ -34,7 +62,7 @@ public final class BackgroundTasks implements AutoCloseable {
                                         "maintenance task failed task=%s cause=%s",
                                         what, e.getMessage());
                             } finally {
-                                since.postpone(what, again);
+                                since.postpone(what, pause.get());
                             }
                         });
     }

@@ -14,6 +14,7 @@ import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.retry.LoginLimit;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
@@ -97,7 +98,7 @@ public final class IdentityWatch implements AutoCloseable {
 
     /** Returns a watch that records the routes between the identified servers. */
     public RouteWatch routes(long token, LongSupplier nanos) {
-        return new RouteWatch(records, dialer(), token, nanos);
+        return new RouteWatch(records, LoginLimit.shared().limiting(dialer()), token, nanos);
     }
 
     /** Starts the identity checks that are due, without waiting for them. */

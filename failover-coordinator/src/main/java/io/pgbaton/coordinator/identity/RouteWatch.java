@@ -10,12 +10,12 @@ import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.ConninfoUpdate;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +44,7 @@ public final class RouteWatch implements AutoCloseable {
     private final ConninfoUpdate update = new ConninfoUpdate();
     private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
     private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
-    private final Map<Pair, Duration> retries = new ConcurrentHashMap<>();
+    private final Map<Pair, Backoff> retries = new ConcurrentHashMap<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     private record Pair(String source, String target) {}
@@ -107,11 +107,7 @@ public final class RouteWatch implements AutoCloseable {
             retries.remove(pair);
         }
         since.postpone(
-                pair,
-                retries.merge(
-                        pair,
-                        FIRST_RETRY,
-                        (last, _) -> Collections.min(List.of(last.multipliedBy(2), ROUTINE))));
+                pair, retries.computeIfAbsent(pair, _ -> new Backoff(FIRST_RETRY, ROUTINE)).next());
         try {
             String current = known.identities().address(pair.source(), pair.target());
             String route = route(pair, basis, current, context.spec());

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.maintenance;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.connect.retry.LoginLimit;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -35,7 +36,10 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
         this.restarts = new RejoinRestarts(context);
         this.parameters =
-                new ParameterMaintenance(context.withDialer(decider.dialer()), book, tasks);
+                new ParameterMaintenance(
+                        context.withDialer(LoginLimit.shared().limiting(decider.dialer())),
+                        book,
+                        tasks);
     }
 
     /**

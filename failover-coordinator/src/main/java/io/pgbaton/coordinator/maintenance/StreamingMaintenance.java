@@ -51,6 +51,7 @@ public final class StreamingMaintenance implements AutoCloseable {
      */
     private static final Duration LEADER_AGAIN = Duration.ofSeconds(15);
 
+    private static final Duration ARCHIVE_LATEST = Duration.ofSeconds(30);
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
 
     private static final Duration LOGIN_AGAIN = Duration.ofSeconds(5);
@@ -173,7 +174,14 @@ public final class StreamingMaintenance implements AutoCloseable {
         grants.check(evidence);
         duplicates.check(topology, evidence);
         if (archive.due(topology)) {
-            chores.runInBackground("archive", AGAIN, () -> archive.grant(promise, topology));
+            chores.retryInBackground(
+                    "archive-" + topology.epoch(),
+                    AGAIN,
+                    ARCHIVE_LATEST,
+                    () -> {
+                        archive.grant(promise, topology);
+                        return !archive.due(topology);
+                    });
         }
         chores.runInBackground("scheduler", SCHEDULER_AGAIN, scheduler::check);
         chores.runInBackground("pools", AGAIN, () -> pools.check(topology));

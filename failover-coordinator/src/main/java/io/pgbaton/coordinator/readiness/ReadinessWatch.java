@@ -3,7 +3,10 @@ package io.pgbaton.coordinator.readiness;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.retry.Backoff;
+import io.pgbaton.connect.retry.LoginLimit;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -29,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Periodically checks, while the cluster is healthy, that each node has what a failover needs,
  * rehearses the failover's steps there ({@link Rehearsal}), and raises the alert {@code not-ready}
- * if something is missing. A problem is checked again soon. The alert fires after two consecutive
- * checks with a problem, so that a half-written file does not raise it, and resolves after two
- * without one, so that a flapping problem raises only one alert.
+ * if something is missing. A new problem is checked again soon. The alert fires after two
+ * consecutive checks with a problem, so that a half-written file does not raise it, and resolves
+ * after two without one, so that a flapping problem raises only one alert.
  */
 public final class ReadinessWatch {
 
@@ -52,9 +55,14 @@ public final class ReadinessWatch {
     private final RecoveryContext context;
     private final LongSupplier nanos;
     private final FitnessReader reader;
+
+    /** The dialer for all but the rehearsal, which must not wait while it holds a node's lock. */
+    private final NodeDialer dialer;
+
     private final CrossChecks across;
     private final Alert alert;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    private final Backoff confirmations = new Backoff(SOON, EVERY);
     private volatile Found last;
 
     /** Whether a new check has been requested ahead of schedule. */
@@ -111,7 +119,12 @@ public final class ReadinessWatch {
      */
     public ReadinessWatch(
             RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
-        this.across = new CrossChecks(context, nanos, pools);
+        NodeDialer limited = LoginLimit.shared().limiting(context.dialer());
+        // An operator's request does not queue behind the routine checks of other clusters.
+        this.dialer =
+                (address, login, timeout) ->
+                        (wanted ? context.dialer() : limited).connect(address, login, timeout);
+        this.across = new CrossChecks(context.withDialer(dialer), nanos, pools);
         this.context = context;
         this.nanos = nanos;
         this.reader = new FitnessReader(PATIENCE);
@@ -191,9 +204,22 @@ public final class ReadinessWatch {
                         .and(across.findDifferences(answering, primary, awaited));
         Readiness before = last.readiness();
         tell(before, found);
-        boolean calm = found.defects().isEmpty() && before.defects().isEmpty();
-        last = new Found(found, logins, began, calm ? EVERY : SOON);
+        last = new Found(found, logins, began, interval(before, found));
         wanted = false;
+    }
+
+    /**
+     * Returns the time until the next check. A problem that lasts is checked at the usual interval.
+     */
+    private Duration interval(Readiness before, Readiness found) {
+        if (!found.defects().isEmpty()) {
+            return confirmations.next();
+        }
+        if (!before.defects().isEmpty()) {
+            return SOON;
+        }
+        confirmations.reset();
+        return EVERY;
     }
 
     private void tell(Readiness before, Readiness found) {
@@ -220,7 +246,7 @@ public final class ReadinessWatch {
             Map<String, NodeProfile> answering) {
         Seen known = before == null ? new Seen(null, List.of(), 0) : before;
         try {
-            NodeFitness fitness = reader.read(context.dialer(), context.spec(), node);
+            NodeFitness fitness = reader.read(dialer, context.spec(), node);
             answering.put(node.name(), fitness.profile());
             known = new Seen(fitness, known.tried(), 0);
             // Skip the rehearsal if privileges are missing: its failure is already known.

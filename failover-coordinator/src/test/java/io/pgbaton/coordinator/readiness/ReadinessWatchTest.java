@@ -80,8 +80,20 @@ class ReadinessWatchTest {
         watch.check(MINE, "pg1");
 
         // Then
-        assertThat(dueAfter(Duration.ofSeconds(4))).isFalse();
-        assertThat(dueAfter(Duration.ofSeconds(1))).isTrue();
+        assertThat(dueAfter(Duration.ofSeconds(2))).isFalse();
+        assertThat(dueAfter(Duration.ofSeconds(3))).isTrue();
+    }
+
+    @Test
+    void shouldSlowDownAgainIfAProblemLasts() {
+        // Given
+        for (int check = 0; check < 4; check++) {
+            watch.check(MINE, "pg1");
+        }
+
+        // Then
+        assertThat(dueAfter(Duration.ofSeconds(14))).isFalse();
+        assertThat(dueAfter(Duration.ofSeconds(16))).isTrue();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.pools.domain.PauseReason;
 import io.pgbaton.pools.domain.PoolDeclaration;
 import io.pgbaton.pools.domain.PoolState;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@link PoolReconciler} checks, plans and acts until nothing is left to do. It starts over
  *       if the declaration changes meanwhile.
  *   <li>Events, log messages and the record in etcd are written afterwards, on another thread.
- *   <li>A failure is reported once and retried; an unreachable console is retried after 100 ms.
+ *   <li>A failure is reported once and retried; an unreachable console is retried after 100 ms
+ *       while clients wait for the pool, and with backoff otherwise.
  * </ol>
  *
  * <p>The worker never lowers the pool's epoch (I7). After any failure the pool is either unchanged
@@ -60,6 +62,7 @@ public final class PoolWorker implements AutoCloseable {
     private final LastCheck last;
     private final PoolReconciler reconciler;
     private final Semaphore wake = new Semaphore(0);
+    private final Backoff retries;
     private final Thread thread;
     private volatile PoolDeclaration declared = PoolDeclaration.NONE;
     private volatile Epoch led = Epoch.NONE;
@@ -81,6 +84,7 @@ public final class PoolWorker implements AutoCloseable {
         this.ports = ports;
         this.bound = bound;
         this.interval = interval;
+        this.retries = new Backoff(RETRY, interval);
         this.reporter = new PoolReporter(identity, ports);
         this.last = new LastCheck(ports.clock());
         this.reconciler =
@@ -181,7 +185,7 @@ public final class PoolWorker implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 LOG.errorf(e, "unexpected error while reconciling the pool %s", identity);
-                pause = RETRY;
+                pause = retries.next();
             }
         }
         letGo();
@@ -216,12 +220,14 @@ public final class PoolWorker implements AutoCloseable {
             };
         } catch (ConsoleFailure | IOException e) {
             reporter.reportFailure(target.epoch(), String.valueOf(e.getMessage()));
-            return RETRY;
+            boolean urgent = after.queues() || pauseTold || after instanceof Turning;
+            return urgent ? RETRY : retries.next();
         }
     }
 
     private Duration settled(PoolState current, Target target, Instant began) {
         reporter.clearFailure();
+        retries.reset();
         seen = target.epoch();
         state = current.afterVerification();
         Instant now = ports.clock().instant();

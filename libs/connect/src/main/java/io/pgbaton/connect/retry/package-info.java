@@ -1,0 +1,5 @@
+/** Keeps retries and routine logins from adding to an overload (docs/decisions/0143). */
+@NullMarked
+package io.pgbaton.connect.retry;
+
+import org.jspecify.annotations.NullMarked;
