@@ -101,6 +101,37 @@ public record Preflight(
     }
 
     /**
+     * Returns whether the failed checks of a report may pass without anyone's help, as they do
+     * after a missed probe, a lagging standby or a rule change.
+     *
+     * @param wanted the requested node, or null for any
+     */
+    public boolean mayPassSoon(SwitchoverReport report, @Nullable String wanted) {
+        return report.failedChecks().stream()
+                .allMatch(
+                        check ->
+                                switch (check.name()) {
+                                    case "hold", "settings" -> false;
+                                    case "primary" -> !judgement.verdict().servesClients();
+                                    case "candidate" ->
+                                            (wanted == null ? others() : List.of(wanted))
+                                                    .stream().anyMatch(this::mayCatchUp);
+                                    default -> true;
+                                });
+    }
+
+    private boolean mayCatchUp(String node) {
+        return Eligibility.fromClusterFile(spec, topology.primary(), Mandate.PLANNED, node)
+                        .requireNotPrimary(topology.primary())
+                        .requireReady(readiness)
+                        .objection()
+                        .isEmpty()
+                && evidence.state(node)
+                        .filter(state -> state.replayPaused() || !state.inRecovery())
+                        .isEmpty();
+    }
+
+    /**
      * Describes what happens if no standby can follow the new primary. The old primary is
      * reinstated if its quorum rule can be satisfied without the new one.
      */

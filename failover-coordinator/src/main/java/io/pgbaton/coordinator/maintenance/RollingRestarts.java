@@ -8,6 +8,7 @@ import io.pgbaton.cluster.domain.RestartRequest.State;
 import io.pgbaton.cluster.domain.RestartRequest.Step;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.NextStart;
@@ -159,9 +160,16 @@ public final class RollingRestarts {
     }
 
     private void begin(RestartRequest request, Judgement judgement, RestartPlan plan) {
-        Optional<String> objection = objection(request, judgement, plan);
+        Optional<String> objection = objection(request);
         if (objection.isPresent()) {
             end(request, State.REFUSED, objection.get());
+            return;
+        }
+        Optional<String> unwell = unwell(judgement, plan);
+        if (unwell.isPresent()) {
+            if (now().isAfter(request.asked().plus(DisturbanceWait.LIMIT))) {
+                end(request, State.REFUSED, unwell.get());
+            }
             return;
         }
         if (plan.awaitsParameters(book.notices().parameters())) {
@@ -201,8 +209,7 @@ public final class RollingRestarts {
                                 .formatted(String.join(", ", check.unchecked())));
     }
 
-    private Optional<String> objection(
-            RestartRequest request, Judgement judgement, RestartPlan plan) {
+    private Optional<String> objection(RestartRequest request) {
         if (request.expired(now())) {
             return Optional.of("the request expired before a coordinator started it");
         }
@@ -214,11 +221,7 @@ public final class RollingRestarts {
         if (missing.isPresent()) {
             return missing;
         }
-        Optional<String> held = book.requests().holdInForce(now()).map(Hold::describe);
-        if (held.isPresent()) {
-            return held;
-        }
-        return unwell(judgement, plan);
+        return book.requests().holdInForce(now()).map(Hold::describe);
     }
 
     private static Optional<String> unwell(Judgement judgement, RestartPlan plan) {

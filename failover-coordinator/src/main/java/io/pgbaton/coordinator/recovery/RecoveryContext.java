@@ -68,6 +68,11 @@ public record RecoveryContext(
         return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
     }
 
+    /** Returns a copy of this context with other timeouts. */
+    public RecoveryContext withTiming(Timing other) {
+        return new RecoveryContext(spec, dialer, guard, other, events, clock, restart, routes);
+    }
+
     /** Returns an access to the nodes on behalf of the given promise. */
     public NodeAccess access(Promise promise) {
         return new NodeAccess(dialer, spec, promise, guard, timing, routes);

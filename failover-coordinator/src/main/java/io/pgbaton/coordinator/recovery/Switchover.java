@@ -122,7 +122,9 @@ public final class Switchover {
             throws SwitchoverAborted {
         try {
             drain.awaitTransactions(standstill);
-        } catch (NodeException | HigherPromiseException e) {
+        } catch (NodeException e) {
+            throw new SwitchoverAborted(e);
+        } catch (HigherPromiseException e) {
             throw new SwitchoverAborted(String.valueOf(e.getMessage()));
         }
         times.recordStepEnd("calm", null);

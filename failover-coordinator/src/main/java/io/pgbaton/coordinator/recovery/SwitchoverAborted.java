@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.connect.node.NodeException;
+
 /**
  * Thrown when a switchover must be aborted, because a step missed its deadline or its result does
  * not allow the next step.
@@ -9,5 +11,10 @@ public final class SwitchoverAborted extends Exception {
 
     public SwitchoverAborted(String why) {
         super(why, null, false, false);
+    }
+
+    /** Creates an exception for a node that has failed a step. */
+    SwitchoverAborted(NodeException cause) {
+        super(String.valueOf(cause.getMessage()), cause, false, false);
     }
 }

@@ -32,6 +32,12 @@ public record Timing(
      */
     private static final Duration SETTLE = Duration.ofMillis(40);
 
+    /** Twice the number of round trips that the steps within a switchover's deadline need. */
+    private static final int SWITCHOVER_ROUND_TRIPS = 60;
+
+    /** The approximate number of round trips of a login with TLS and SCRAM, which is one step. */
+    private static final int STEP_ROUND_TRIPS = 8;
+
     /** The default timeouts, as specified in docs/failover.md. */
     public static final Timing DEFAULT =
             new Timing(
@@ -77,5 +83,31 @@ public record Timing(
                             + ttl
                             + "), or no step could ever start");
         }
+    }
+
+    /**
+     * Returns the timeouts of a planned switchover between nodes that answer with this latency. No
+     * timeout becomes shorter. The deadline at most triples, because clients wait for it, and a
+     * step still fits into the lease after one missed renewal (I1).
+     */
+    public Timing forLatency(Duration latency) {
+        Duration longestStep = ttl.minus(margin).minus(ttl.dividedBy(3));
+        return new Timing(
+                ttl,
+                margin,
+                raise(step, latency.multipliedBy(STEP_ROUND_TRIPS), longestStep),
+                drain,
+                promote,
+                acknowledge,
+                raise(
+                        switchover,
+                        latency.multipliedBy(SWITCHOVER_ROUND_TRIPS),
+                        switchover.multipliedBy(3)),
+                settle);
+    }
+
+    private static Duration raise(Duration configured, Duration needed, Duration most) {
+        return Duration.ofNanos(
+                Math.max(configured.toNanos(), Math.min(needed.toNanos(), most.toNanos())));
     }
 }

@@ -41,7 +41,7 @@ public final class OperatorRequests {
         this.failovers = new ForcedFailovers(decider, context, book);
         this.restarts = new RollingRestarts(context, book);
         this.policy = new PolicySwitchovers(context, book, decider.fleet(), refusals, nanos);
-        this.switchovers = new Switchovers(decider, context, book, pauses, readiness);
+        this.switchovers = new Switchovers(decider, context, book, pauses, readiness, nanos);
     }
 
     /** Refuses any waiting request for a switchover or a forced failover with the given reason. */

@@ -11,6 +11,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ final class Switchovers {
     private final PoolPauses pauses;
     private final SwitchoverAnswers answers;
     private final ReadinessWatch readiness;
+    private final DisturbanceWait disturbance;
     private @Nullable TransactionWait wait;
 
     Switchovers(
@@ -58,13 +61,15 @@ final class Switchovers {
             RecoveryContext context,
             JournalStore book,
             PoolPauses pauses,
-            ReadinessWatch readiness) {
+            ReadinessWatch readiness,
+            LongSupplier nanos) {
         this.decider = decider;
         this.context = context;
         this.book = book;
         this.pauses = pauses;
         this.answers = new SwitchoverAnswers(context, book);
         this.readiness = readiness;
+        this.disturbance = new DisturbanceWait(nanos);
     }
 
     /** Refuses any due switchover request, because a journal is open. */
@@ -97,6 +102,14 @@ final class Switchovers {
             answers.storeResult(request.get(), topology);
             return Optional.empty();
         }
+        if (disturbance.wasOvertaken(request.get().id(), topology.epoch())) {
+            answers.refuse(
+                    request.get(),
+                    topology.epoch(),
+                    "a failover took place while the request was waiting",
+                    null);
+            return Optional.empty();
+        }
         try {
             resumeWait(request.get(), topology);
             if (!request.get().due(now())
@@ -106,10 +119,22 @@ final class Switchovers {
             }
             return checked(request.get(), topology, judgement, evidence);
         } catch (NodeException e) {
-            String why = "the primary's transactions cannot be read: " + e.getMessage();
-            answers.refuse(request.get(), topology.epoch(), why, request.get().report());
+            if (!waitsAfter(e, request.get(), topology)) {
+                String why = "the primary's transactions cannot be read: " + e.getMessage();
+                answers.refuse(request.get(), topology.epoch(), why, request.get().report());
+            }
             return Optional.empty();
         }
+    }
+
+    /**
+     * Returns whether the request is tried again, because a node was only slow before any change.
+     */
+    private boolean waitsAfter(
+            @Nullable Throwable failure, SwitchoverRequest request, Topology topology) {
+        return failure instanceof NodeException e
+                && e.kind() == NodeException.Kind.SILENT
+                && disturbance.shouldWait(request.id(), topology.epoch());
     }
 
     /**
@@ -161,18 +186,23 @@ final class Switchovers {
             return Optional.empty();
         }
         Hold hold = book.requests().holdInForce(now()).orElse(null);
-        SwitchoverReport report =
+        Preflight preflight =
                 new Preflight(
-                                context.spec(),
-                                topology,
-                                Quorum.rules(topology, book.epochs()),
-                                evidence,
-                                judgement,
-                                hold,
-                                decider.pools().reachabilityByPool(),
-                                readiness.lastResult(),
-                                request.because())
-                        .report(request.to());
+                        context.spec(),
+                        topology,
+                        Quorum.rules(topology, book.epochs()),
+                        evidence,
+                        judgement,
+                        hold,
+                        decider.pools().reachabilityByPool(),
+                        readiness.lastResult(),
+                        request.because());
+        SwitchoverReport report = preflight.report(request.to());
+        if (!report.failedChecks().isEmpty()
+                && preflight.mayPassSoon(report, request.to())
+                && disturbance.shouldWait(request.id(), topology.epoch())) {
+            return Optional.empty();
+        }
         if (request.because() != null && report.failedChecks().isEmpty()) {
             report = storageCheck(topology, evidence).checkAndReport(report);
         }
@@ -192,11 +222,14 @@ final class Switchovers {
         if (answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
             return Optional.empty();
         }
+        RecoveryContext paced =
+                context.withTiming(context.timing().forLatency(evidence.slowestLatency()));
         try {
             Optional<TransactionDrain> drain =
                     plan == null
-                            ? Optional.of(TransactionDrain.defaultDrain(context))
-                            : advanceDrain(request, report, topology, plan);
+                            ? Optional.of(TransactionDrain.defaultDrain(paced))
+                            : advanceDrain(request, report, topology, plan)
+                                    .map(start -> new RequestedDrain(paced, plan, start));
             if (drain.isEmpty()) {
                 return Optional.empty();
             }
@@ -204,9 +237,11 @@ final class Switchovers {
                     "starting switchover from=%s to=%s author=%s",
                     report.from(), report.to(), request.author());
             return Optional.of(
-                    new Switchover(context, book, pauses).begin(request, report, drain.get()));
+                    new Switchover(paced, book, pauses).begin(request, report, drain.get()));
         } catch (SwitchoverAborted e) {
-            answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
+            if (!waitsAfter(e.getCause(), request, topology)) {
+                answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
+            }
             return Optional.empty();
         }
     }
@@ -215,9 +250,9 @@ final class Switchovers {
      * Starts or ends the wait for running transactions (step 1). The pre-flight checks run before
      * the wait and again after it.
      *
-     * @return empty while the request waits for transactions
+     * @return when the wait began, by the primary's clock; empty while the request waits
      */
-    private Optional<TransactionDrain> advanceDrain(
+    private Optional<String> advanceDrain(
             SwitchoverRequest request, SwitchoverReport report, Topology topology, DrainPlan plan)
             throws NodeException, SwitchoverAborted {
         TransactionWait waiting = wait;
@@ -234,7 +269,7 @@ final class Switchovers {
         if (blocking.isPresent()) {
             throw new SwitchoverAborted(blocking.get() + "; " + DrainPlan.ADVICE);
         }
-        return Optional.of(new RequestedDrain(context, plan, waiting.startTime()));
+        return Optional.of(waiting.startTime());
     }
 
     /**

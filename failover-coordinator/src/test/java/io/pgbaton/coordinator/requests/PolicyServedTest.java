@@ -62,7 +62,8 @@ class PolicyServedTest {
                         fixture.context,
                         fixture.book,
                         new PoolPauses(fixture.store, "orders"),
-                        new ReadinessWatch(fixture.context, () -> 0))
+                        new ReadinessWatch(fixture.context, () -> 0),
+                        () -> 0)
                 .handleRequest(pg1.topology, WritelessPrimary.judged(verdict), fixture.evidence());
     }
 

@@ -101,7 +101,7 @@ class DnsOutageIT {
             lab.dns().set(Mode.SILENT);
 
             // When
-            named.switchOver();
+            LabAdoption.cli(lab, "switchover");
 
             // Then
             assertThat(CLUSTER.topology().primary()).isNotEqualTo(old);
@@ -196,7 +196,7 @@ class DnsOutageIT {
         try (LoadClient load = CLUSTER.load()) {
             // When: it becomes the primary
             lab.dns().set(Mode.SILENT);
-            named.switchOver("--to", node);
+            LabAdoption.cli(lab, "switchover", "--to", node);
 
             // Then
             Health.await(lab);

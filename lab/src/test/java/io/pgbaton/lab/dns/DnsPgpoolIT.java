@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
+import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.DnsServer.Mode;
@@ -45,7 +46,7 @@ class DnsPgpoolIT {
             lab.dns().set(Mode.SILENT);
 
             // When
-            named.switchOver();
+            LabAdoption.cli(lab, "switchover");
             Health.await(lab);
             CLUSTER.awaitWrites(load);
             String second = CLUSTER.topology().primary();

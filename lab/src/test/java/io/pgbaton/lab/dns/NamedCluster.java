@@ -1,16 +1,12 @@
 package io.pgbaton.lab.dns;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.Lab;
-import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
-import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.LabNames;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.sql.Connection;
@@ -19,7 +15,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Helper methods for the DNS tests, for a lab whose servers are declared by host name. */
 record NamedCluster(AdoptedLab cluster) {
@@ -81,28 +76,6 @@ record NamedCluster(AdoptedLab cluster) {
             // An old primary is down while it is rewound.
             return false;
         }
-    }
-
-    /**
-     * Switches over. Repeats the request only if it was refused because a health-monitor had just
-     * missed a probe, as happens on a busy machine.
-     */
-    void switchOver(String... options) {
-        String[] command =
-                Stream.concat(Stream.of("switchover"), Stream.of(options)).toArray(String[]::new);
-        Await.until(
-                "all health-monitors to reach the primary",
-                SOON,
-                () -> {
-                    try {
-                        LabAdoption.cli(cluster.lab(), command);
-                        return true;
-                    } catch (LabFailure e) {
-                        assertThat(e.advice())
-                                .contains("is unreachable-from", "nothing was changed");
-                        return false;
-                    }
-                });
     }
 
     String poolHosts() {

@@ -8,9 +8,12 @@ import io.pgbaton.operations.audit.OperationType;
 
 /** A service that executes requests, and the texts that describe it in messages. */
 enum RequestHandler {
-    /** A decider polls every 50 ms, and a new one is elected within seconds. */
+    /**
+     * A new decider is elected within seconds, and may then check readiness and wait for a
+     * disturbance.
+     */
     COORDINATOR(
-            15,
+            30,
             100,
             "pgbaton status",
             "the coordinator is busy, see pgbaton status",
