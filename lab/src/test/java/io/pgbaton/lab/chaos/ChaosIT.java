@@ -19,8 +19,23 @@ class ChaosIT {
 
     @Test
     void shouldLoseNoDataAndRecoverFromEachFault() {
-        // Given
-        FaultPlan plan = FaultPlan.of(SEED, FAULTS, List.of(FaultKind.values()));
+        assertSurvives(FaultPlan.of(SEED, FAULTS, List.of(FaultKind.values())));
+    }
+
+    @Test
+    void shouldKeepItsPrimaryAndRecoverWhenCpuTimeIsShort() {
+        assertSurvives(
+                FaultPlan.crossed(
+                        SEED,
+                        3,
+                        List.of(
+                                FaultKind.PRIMARY_STARVED,
+                                FaultKind.MONITORS_STARVED,
+                                FaultKind.MACHINE_STARVED),
+                        0));
+    }
+
+    private static void assertSurvives(FaultPlan plan) {
 
         // When
         ChaosReport report =

@@ -62,7 +62,16 @@ public enum FaultKind {
     /**
      * Traffic between the primary and its standbys is delayed by 30 to 150 ms in each direction.
      */
-    SLOW_LINK(3, 4, 6, false, STANDBY);
+    SLOW_LINK(3, 4, 6, false, STANDBY),
+
+    /** The primary's host gets 4 to 20 % of its CPU time. */
+    PRIMARY_STARVED(4, 8, 20, false, PRIMARY),
+
+    /** All health-monitors run for only 50 ms at a time, up to 3.5 s apart. */
+    MONITORS_STARVED(4, 8, 20, false, MONITOR),
+
+    /** All hosts but Kafka's get 14 to 28 % of their CPU time, as on one saturated machine. */
+    MACHINE_STARVED(4, 8, 20, false, PRIMARY, STANDBY, ETCD, COORDINATOR, MONITOR, PGBOUNCER);
 
     private final String label;
     private final int shortest;

@@ -31,6 +31,9 @@ public final class Faults {
             case PRIMARY_CUT_FROM_STANDBYS -> LinkFaults.cutFromStandbys(roles);
             case PRIMARY_CUT_FROM_MONITORS -> LinkFaults.cutFromMonitors(roles);
             case SLOW_LINK -> LinkFaults.slow(planned, roles);
+            case PRIMARY_STARVED -> CpuFaults.primary(planned, roles);
+            case MONITORS_STARVED -> CpuFaults.monitors(planned, roles);
+            case MACHINE_STARVED -> CpuFaults.machine(planned, roles);
             case ETCD_MEMBER -> ServiceFaults.etcd(planned, roles, 1);
             case ETCD_QUORUM -> ServiceFaults.etcd(planned, roles, 2);
             case KAFKA_LOSS -> ServiceFaults.kafka(roles);
