@@ -24,6 +24,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
     private final PeriodicTask task;
     private volatile @Nullable HeartbeatTarget target;
     private boolean aimed;
+    private long spaceTestDue;
     private volatile @Nullable HeartbeatRun run;
 
     HeartbeatWatch(String cluster, WatchContext context) {
@@ -80,19 +81,29 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
         String node = to.address().node();
         long sent = context.clock().nanos();
         long stalled = context.clock().stalledNanos();
+        HeartbeatRun before = run;
+        boolean testSpace = sent >= spaceTestDue || (before != null && !before.node().equals(node));
         HeartbeatResult result =
                 writer.write(
                         to.address(),
                         context.settings().heartbeatLogin(to.login()),
                         to.epoch(),
-                        context.clock().now());
+                        context.clock().now(),
+                        testSpace);
+        if (result.outcome() == HeartbeatOutcome.DISK_FULL) {
+            spaceTestDue = sent;
+        } else if (testSpace
+                && result.outcome() == HeartbeatOutcome.COMMITTED
+                && (before == null || before.outcome() != HeartbeatOutcome.DISK_FULL)) {
+            // A full disk needs two tests without an error, because one may only have timed out.
+            spaceTestDue = sent + WatchSettings.SPACE_TESTS.toNanos();
+        }
         if (result.outcome() == HeartbeatOutcome.UNANSWERED
                 && context.clock().mayHaveCausedTimeout(stalled, WatchSettings.COMMIT_TIMEOUT)) {
             run = null;
             return;
         }
         long ended = context.clock().nanos();
-        @Nullable HeartbeatRun before = run;
         run = HeartbeatRun.after(before, node, to.epoch().number(), result, sent, ended);
         context.measures().recordHeartbeat(cluster, node, result.label(), ended - sent);
         String known = before == null ? HeartbeatResult.COMMITTED.label() : before.last().label();

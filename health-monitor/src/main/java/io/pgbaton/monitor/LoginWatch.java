@@ -11,8 +11,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a new connection to one cluster's primary every two seconds, as a client would. Existing
- * connections do not show whether new logins work.
+ * Opens a new connection to one cluster's primary as a client would: every 20 s, and every 2 s
+ * while that fails. Existing connections do not show whether new logins work.
  */
 final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -55,10 +55,16 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
         HeartbeatTarget to = target;
         if (to == null) {
             run = null;
-        } else {
+        } else if (isDue(to)) {
             logIn(to);
         }
         return cadence.nextTick(context.clock().nanos());
+    }
+
+    private boolean isDue(HeartbeatTarget to) {
+        LoginRun known = currentRun(to.address().node());
+        return known == null
+                || !known.run().answeredWithin(WatchSettings.CALM_LOGINS, context.clock().nanos());
     }
 
     private void logIn(HeartbeatTarget to) {

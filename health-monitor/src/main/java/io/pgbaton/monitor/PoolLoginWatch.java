@@ -13,8 +13,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in through one PgBouncer every few seconds, all the way to a new server connection. The
- * admin console shows only existing connections, not whether a new one can be opened.
+ * Logs in through one PgBouncer once a minute, and every 2 s while that fails, all the way to a new
+ * server connection. The admin console shows only existing connections, not whether a new one can
+ * be opened.
  */
 final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -62,30 +63,35 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
 
     @Override
     public long run() {
-        OutcomeRun run = null;
-        if (open) {
-            PoolLogins before = logins;
-            long stalled = context.clock().stalledNanos();
-            NodeException failure = attempt();
-            if (failure != null
-                    && failure.kind() == NodeException.Kind.SILENT
-                    && context.clock().mayHaveCausedTimeout(stalled, WatchSettings.LOGIN_TIMEOUT)) {
-                logins = before.interrupted();
-            } else if (open) {
-                logins =
-                        before.after(
-                                login.role().user(),
-                                failure,
-                                context.clock().now(),
-                                context.clock().nanos());
-                run = logins.run();
-                tell(before, logins);
-            }
-        } else {
+        OutcomeRun run = logins.run();
+        if (!open) {
             logins = logins.interrupted();
+        } else if (run == null
+                || !run.answeredWithin(WatchSettings.CALM_POOL_LOGINS, context.clock().nanos())) {
+            logIn();
         }
+        run = logins.run();
         boolean failing = run != null && run.outcome() != ProbeOutcome.ANSWERED;
         return (failing ? afterFailure : cadence).nextTick(context.clock().nanos());
+    }
+
+    private void logIn() {
+        PoolLogins before = logins;
+        long stalled = context.clock().stalledNanos();
+        NodeException failure = attempt();
+        if (failure != null
+                && failure.kind() == NodeException.Kind.SILENT
+                && context.clock().mayHaveCausedTimeout(stalled, WatchSettings.LOGIN_TIMEOUT)) {
+            logins = before.interrupted();
+        } else if (open) {
+            logins =
+                    before.after(
+                            login.role().user(),
+                            failure,
+                            context.clock().now(),
+                            context.clock().nanos());
+            tell(before, logins);
+        }
     }
 
     /**

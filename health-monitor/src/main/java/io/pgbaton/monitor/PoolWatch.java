@@ -46,7 +46,7 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                             target.client().user(),
                             target.databases(),
                             target.nodes(),
-                            context.settings().timeout(),
+                            context.settings().poolTimeout(),
                             context.clock()::now);
             case PGPOOL ->
                     new PgpoolObserver(
@@ -72,7 +72,7 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
     @Override
     public long run() {
         Clock clock = context.clock();
-        Duration timeout = context.settings().timeout();
+        Duration timeout = context.settings().poolTimeout();
         long started = clock.nanos();
         long stalled = clock.stalledNanos();
         var seen = observer.check(cluster, context.settings().vantage());

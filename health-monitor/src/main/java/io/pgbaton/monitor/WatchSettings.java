@@ -17,19 +17,39 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
     /** The interval between heartbeats, and between checks of a pool. */
     static final Duration SLOW = Duration.ofSeconds(1);
 
-    /** The interval between test logins to a primary. */
+    /** The interval between test logins to a primary or through a pool while they fail. */
     static final Duration LOGINS = Duration.ofSeconds(2);
 
-    /**
-     * The interval between test logins through a pool, each of which the pool writes to its log.
-     */
+    /** The interval between test logins to a primary while they succeed. */
+    static final Duration CALM_LOGINS = Duration.ofSeconds(20);
+
+    /** How soon a pool that has started or resumed gets its first test login. */
     static final Duration POOL_LOGINS = Duration.ofSeconds(5);
+
+    /**
+     * The interval between test logins through a pool while they succeed. Each causes a server
+     * login.
+     */
+    static final Duration CALM_POOL_LOGINS = Duration.ofSeconds(60);
+
+    /** The interval between tests for free disk space while they succeed. */
+    static final Duration SPACE_TESTS = Duration.ofSeconds(25);
+
+    private static final Duration POOL_TIMEOUT = Duration.ofSeconds(2);
 
     /** The timeout of a test login. Clients would not wait longer either. */
     static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
 
     /** How long a heartbeat's commit may wait for its standby. */
     static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(2);
+
+    /**
+     * Returns the timeout on a pool's console. It is longer than a probe's, because a timeout costs
+     * a new login and reports the pool as down.
+     */
+    Duration poolTimeout() {
+        return timeout.compareTo(POOL_TIMEOUT) > 0 ? timeout : POOL_TIMEOUT;
+    }
 
     Login probeLogin(Role role) {
         return login(role, "postgres", "pgbaton-monitor-" + vantage);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record LoginRun(String node, OutcomeRun run, @Nullable String detail) {
 
     /** The age of its latest login beyond which a run is outdated and no longer reported. */
-    static final Duration STALE = Duration.ofSeconds(10);
+    static final Duration STALE = Duration.ofSeconds(30);
 
     /**
      * Returns the run that includes a new login: either the previous run, extended, or a new one.

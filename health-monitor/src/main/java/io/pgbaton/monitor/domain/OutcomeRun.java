@@ -81,4 +81,9 @@ public record OutcomeRun(
                         count,
                         new Misses(misses.firstNanos() + stalledNanos, misses.lastNanos()));
     }
+
+    /** Returns whether the latest probe was answered, and ended less than the given time ago. */
+    public boolean answeredWithin(Duration time, long nanos) {
+        return outcome == ProbeOutcome.ANSWERED && nanos - lastNanos < time.toNanos();
+    }
 }

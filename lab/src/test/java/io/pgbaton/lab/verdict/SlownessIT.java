@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.RecoveryStarted;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.chaos.fault.Starvation;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -15,8 +16,10 @@ import io.pgbaton.lab.drill.Health;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +38,9 @@ class SlownessIT {
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final List<String> MONITORS = List.of("monitor-a", "monitor-b", "monitor-c");
 
+    private static final long MOST_LOGINS = 50;
+    private static final long MOST_TEMPORARY_BYTES = 10L << 20;
+
     private static Lab lab;
     private static EtcdJsonClient etcd;
 
@@ -43,7 +49,7 @@ class SlownessIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.builder().withoutPools(3).regions(50).start();
+        lab = Lab.builder().withoutPools(3).coordinators(2).regions(50).start();
         etcd = new EtcdJsonClient(lab);
         LabAdoption.adopt(lab, "0s");
     }
@@ -86,16 +92,26 @@ class SlownessIT {
     }
 
     @Test
-    void shouldWarnThatAStarvedPrimaryIsSlow() {
+    void shouldWarnThatAStarvedPrimaryIsSlowWithoutAddingToItsLoad() throws SQLException {
+        // Given
+        ServerUsage idle = ServerUsage.ofNextMinute(lab.node(before.primary()));
+        ServerUsage slow;
+
         // When
-        try (Starvation starved = starve(List.of(before.primary()), 20, 500)) {
+        try (Starvation _ = starve(List.of(before.primary()), 20, 500)) {
+            slow = ServerUsage.ofNextMinute(lab.node(before.primary()));
+
             // Then
             reports.awaitAlert("node-slow", before.primary());
-            starved.awaitPeriods(60);
             assertThat(LabAdoption.cli(lab, "status")).contains(before.primary() + " is slow");
         }
         reports.awaitResolved("node-slow", before.primary());
         assertThat(alerts()).doesNotContain("no-writes", "node-not-seen");
+        System.out.println("idle: " + idle + ", slow: " + slow);
+        assertThat(idle.logins()).isBetween(1L, MOST_LOGINS);
+        assertThat(idle.temporaryBytes()).isBetween(1L, MOST_TEMPORARY_BYTES);
+        assertThat(slow.logins()).isLessThanOrEqualTo(2 * idle.logins());
+        assertThat(slow.temporaryBytes()).isLessThanOrEqualTo(MOST_TEMPORARY_BYTES);
         assertNoFailover();
     }
 
@@ -132,7 +148,11 @@ class SlownessIT {
 
     private static Starvation starve(List<String> hosts, long runningMillis, long periodMillis) {
         return new Starvation(
-                lab, hosts, Duration.ofMillis(runningMillis), Duration.ofMillis(periodMillis));
+                        lab,
+                        hosts,
+                        Duration.ofMillis(runningMillis),
+                        Duration.ofMillis(periodMillis))
+                .start();
     }
 
     private List<String> alerts() {
@@ -149,7 +169,10 @@ class SlownessIT {
 
     private static long redials() throws IOException {
         long count = 0;
-        for (Path log : lab.logs("coordinator-1")) {
+        for (Path log :
+                Stream.of("coordinator-1", "coordinator-2")
+                        .flatMap(host -> lab.logs(host).stream())
+                        .toList()) {
             count +=
                     Files.readAllLines(log).stream()
                             .filter(line -> line.contains("forced the voters to reconnect"))

@@ -29,8 +29,11 @@ public final class ConfigFiles {
 
     public static List<ConfigMap> of(Blueprint blueprint) {
         Names names = blueprint.names();
+        // PostgreSQL switches WAL files at archive_timeout even if archive_mode is off.
+        String removed =
+                blueprint.spec().backup() == null ? "mode|command|timeout" : "mode|command";
         String postgres =
-                base("postgresql.conf").replaceAll("(?m)^archive_(mode|command).*\n", "")
+                base("postgresql.conf").replaceAll("(?m)^archive_(" + removed + ").*\n", "")
                         + POD_SETTINGS;
         String pgbouncer =
                 base("pgbouncer.ini")

@@ -56,7 +56,13 @@ class ObjectsTest {
         List<ConfigMap> files = ConfigFiles.of(blueprint(""));
         assertThat(files.getFirst().getData().get("postgresql.conf"))
                 .contains("wal_log_hints = on")
-                .doesNotContain("archive_mode", "archive_command");
+                .doesNotContain("archive_mode", "archive_command", "archive_timeout");
+        assertThat(
+                        ConfigFiles.of(blueprint("backup: { secret: s3 }"))
+                                .getFirst()
+                                .getData()
+                                .get("postgresql.conf"))
+                .contains("archive_timeout = 60s");
         assertThat(files.getLast().getData().get("pgbouncer.ini"))
                 .contains(
                         "%include /run/pgbouncer/shop-orders-644f7b8c.ini\n",

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * connection therefore first terminates the backends of earlier ones. Otherwise a cluster without
  * standbys would gain one backend every few seconds, until no connection is left.
  *
- * <p>The row is updated in place and needs no disk space, whereas a client's insert does. Each
- * heartbeat therefore also makes the server write 1 MB to a temporary file, which is deleted
+ * <p>The row is updated in place and needs no disk space, whereas a client's insert does. Some
+ * heartbeats therefore also make the server write 1 MB to a temporary file, which is deleted
  * immediately and generates no WAL. On a full disk that fails with SQLSTATE 53100
  * (docs/decisions/0034).
  */
@@ -81,14 +81,19 @@ public final class HeartbeatWriter implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Writes the heartbeat row, waits for the commit, and then tests for free disk space. */
-    public HeartbeatResult write(NodeAddress to, Login login, Epoch epoch, Instant at) {
+    /**
+     * Writes the heartbeat row, and waits for the commit.
+     *
+     * @param testSpace whether to test for free disk space afterwards
+     */
+    public HeartbeatResult write(
+            NodeAddress to, Login login, Epoch epoch, Instant at, boolean testSpace) {
         boolean issued = false;
         try {
             Session open = open(to, login);
             issued = true;
             commit(open, upsert(epoch, at));
-            return room(open);
+            return testSpace ? room(open) : HeartbeatResult.COMMITTED;
         } catch (NodeException e) {
             if (e.kind() != Kind.SQL) {
                 drop();

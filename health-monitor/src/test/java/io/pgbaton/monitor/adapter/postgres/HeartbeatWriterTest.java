@@ -50,7 +50,7 @@ class HeartbeatWriterTest {
                     Duration.ofSeconds(2));
 
     private HeartbeatResult write() {
-        return writer.write(PG1, LOGIN, new Epoch(3), Instant.EPOCH);
+        return writer.write(PG1, LOGIN, new Epoch(3), Instant.EPOCH, true);
     }
 
     private static NodeException sql(String state) {
@@ -72,13 +72,25 @@ class HeartbeatWriterTest {
     }
 
     @Test
+    void shouldWriteNoTemporaryFileUnlessAsked() {
+        // When
+        HeartbeatResult result = writer.write(PG1, LOGIN, new Epoch(3), Instant.EPOCH, false);
+
+        // Then
+        assertThat(result).isEqualTo(HeartbeatResult.COMMITTED);
+        assertThat(asked)
+                .anyMatch(sql -> sql.contains(UPSERT))
+                .noneMatch(sql -> sql.contains(ROOM));
+    }
+
+    @Test
     void shouldReconnectWhenTheRoleChanges() {
         // Given
         write();
         Login other = new Login(new Role("n", Path.of("n")), "postgres", "heartbeat", false);
 
         // When
-        writer.write(PG1, other, new Epoch(3), Instant.EPOCH);
+        writer.write(PG1, other, new Epoch(3), Instant.EPOCH, true);
 
         // Then
         assertThat(dials).isEqualTo(2);
