@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +39,7 @@ class SlownessIT {
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final List<String> MONITORS = List.of("monitor-a", "monitor-b", "monitor-c");
 
-    private static final long MOST_LOGINS = 50;
+    private static final long MOST_LOGINS = 40;
     private static final long MOST_TEMPORARY_BYTES = 10L << 20;
 
     private static Lab lab;
@@ -144,6 +145,28 @@ class SlownessIT {
             lab.restart(before.primary());
         }
         VANTAGES.forEach(vantage -> reports.awaitResolved("monitor-overloaded", vantage));
+    }
+
+    @Test
+    void shouldSwitchOverOnceAMonitorReachesThePrimaryAgain() {
+        // Given
+        CompletableFuture<String> switchover;
+        lab.cutBetween("monitor-a", before.primary());
+        try {
+            reports.awaitVerdict("unreachable-from", before.primary());
+            switchover =
+                    CompletableFuture.supplyAsync(
+                            () -> LabAdoption.cli(lab, "switchover"), Thread::startVirtualThread);
+            await().atMost(SOON)
+                    .until(() -> etcd.get(Key.switchover(LabClusterFile.CLUSTER)).isPresent());
+        } finally {
+            // When
+            lab.healBetween("monitor-a", before.primary());
+        }
+
+        // Then
+        assertThat(switchover).succeedsWithin(SOON);
+        assertThat(topology().primary()).isNotEqualTo(before.primary());
     }
 
     private static Starvation starve(List<String> hosts, long runningMillis, long periodMillis) {

@@ -49,7 +49,7 @@ public final class NodeObserver implements AutoCloseable {
         }
     }
 
-    /** The times after which an unanswered login or statement is given up. */
+    /** The timeouts that end an unanswered login or statement. */
     public record Limits(Duration login, Duration statement) {
 
         /** Returns limits within which any answer arrives that counts as a sign of life. */
