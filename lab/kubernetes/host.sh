@@ -54,8 +54,9 @@ plug_in() {
     ip -n "$space" addr add "172.31.77.1$n/24" dev eth0
     ip -n "$space" link set eth0 up
     for other in $(seq 0 "$(nodes | wc -l)" | grep -vx "$n"); do
-        # With static ARP entries, a host that is down is silent, as in a cloud, instead of "unreachable".
-        ip -n "$space" neigh add "172.31.77.1$other" lladdr "02:00:00:00:00:1$other" dev eth0
+        # With static ARP entries, a host that is down is silent, as in a cloud, instead of "unreachable". A packet from
+        # that host may have created a dynamic entry already.
+        ip -n "$space" neigh replace "172.31.77.1$other" lladdr "02:00:00:00:00:1$other" dev eth0
         ip -n "$space" route add "10.244.$other.0/24" via "172.31.77.1$other"
     done
     [[ $1 != control ]] || return 0
