@@ -298,11 +298,11 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes of an additional cluster, the first of which is its primary. They stop with
+     * Starts the servers of an additional cluster, whose first node is its primary. They stop with
      * this lab, but are not included in {@link #nodes} and {@link #hosts}.
      */
-    public void startFurther(List<PostgresServer> nodes) {
-        starting.further(nodes);
+    public void startFurther(List<PostgresServer> nodes, PgBouncerServer pool) {
+        starting.further(nodes, pool);
     }
 
     /**

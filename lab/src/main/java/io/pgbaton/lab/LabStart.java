@@ -95,11 +95,12 @@ final class LabStart {
         underWay = false;
     }
 
-    /** Starts the nodes of an additional cluster, the first of which is its primary. */
-    void further(List<PostgresServer> nodes) {
+    /** Starts the servers of an additional cluster, whose first node is its primary. */
+    void further(List<PostgresServer> nodes, Server pool) {
         nodes.forEach(LabStart::requireFreePorts);
         together(List.copyOf(nodes), text -> {});
         awaitStreams(nodes);
+        together(List.of(pool), text -> {});
     }
 
     /** Starts a server that ran before. */

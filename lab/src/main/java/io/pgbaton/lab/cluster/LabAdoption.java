@@ -44,10 +44,7 @@ public final class LabAdoption {
         }
     }
 
-    /**
-     * Applies the file of an additional cluster, which has no pool, and waits until epoch 1 is
-     * sealed.
-     */
+    /** Applies the file of an additional cluster, and waits until epoch 1 is sealed. */
     static void adopt(Lab lab, SmallCluster cluster) {
         apply(lab, new EtcdJsonClient(lab), cluster.name(), LabClusterFile.write(lab, cluster));
     }

@@ -4,6 +4,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.AgentScript;
+import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.PostgresTls;
 import io.pgbaton.lab.server.Secrets;
@@ -32,11 +33,23 @@ public final class LabClusterFile {
         return file;
     }
 
-    /** Writes the file of an additional cluster, which has only nodes and no pools. */
+    /** Writes the file of an additional cluster. */
     static Path write(Lab lab, SmallCluster cluster) {
         Path file = lab.run().folder().resolve(cluster.name() + ".yaml");
         RunFolder.writeAtomically(
-                file, streaming(lab.run(), cluster.name(), cluster.nodes(), "0s", ""));
+                file,
+                lab.names()
+                        .in(
+                                streaming(
+                                        lab.run(),
+                                        cluster.name(),
+                                        cluster.nodes(),
+                                        "0s",
+                                        "  pools:\n"
+                                                + pgbouncer(
+                                                        lab,
+                                                        cluster.pool(),
+                                                        new Secrets(lab.run())))));
         return file;
     }
 
@@ -151,7 +164,7 @@ public final class LabClusterFile {
     private static String pools(Lab lab, Secrets secrets) {
         String pools =
                 (lab.plan().has(Extra.PGPOOL) ? pgpool(lab, secrets) : "")
-                        + (lab.plan().pgbouncer() ? pgbouncer(lab, secrets) : "");
+                        + (lab.plan().pgbouncer() ? pgbouncer(lab, lab.pgbouncer(), secrets) : "");
         return pools.isEmpty() ? "" : "  pools:\n" + pools;
     }
 
@@ -170,7 +183,7 @@ public final class LabClusterFile {
                         secrets.file(Role.CONTROL));
     }
 
-    private static String pgbouncer(Lab lab, Secrets secrets) {
+    private static String pgbouncer(Lab lab, PgBouncerServer pool, Secrets secrets) {
         return """
             - name: rw
               type: pgbouncer
@@ -181,8 +194,8 @@ public final class LabClusterFile {
               credentials: { user: %s, passwordFile: %s%s }
         %s"""
                 .formatted(
-                        lab.pgbouncer().address(),
-                        lab.pgbouncer().fragment(),
+                        pool.address(),
+                        pool.fragment(),
                         Role.CONTROL.user(),
                         secrets.file(Role.CONTROL),
                         new PostgresTls(lab.run()).options(),

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.Labs;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
@@ -77,7 +78,7 @@ public final class BenchCommand {
         bench.check();
         options.requireServices();
         Labs.requireNone();
-        try (Lab lab = options.startTrained(0, bench.dnsDown())) {
+        try (Lab lab = options.startTrained(0, bench.dnsDown() ? LabBuilder::names : _ -> {})) {
             lab.publish();
             if (bench.pgbench()) {
                 Screen.say("changing to PostgreSQL's default WAL settings, loading pgbench's data");

@@ -9,6 +9,7 @@ import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.PostgresPrograms;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options shared by the commands that start a lab. */
@@ -132,10 +133,10 @@ final class LabOptions {
      * @throws LabFailure if the options do not describe a valid lab
      */
     Lab start() {
-        return start(1, false);
+        return start(1, _ -> {});
     }
 
-    private Lab start(int gateways, boolean names) {
+    private Lab start(int gateways, Consumer<LabBuilder> more) {
         if (nodes < 3 || nodes > 4) {
             throw new LabFailure(
                     "--nodes " + nodes + ": this command needs 3 or 4 PostgreSQL nodes",
@@ -162,9 +163,7 @@ final class LabOptions {
         if (tls) {
             builder.with(LabPlan.Extra.TLS);
         }
-        if (names) {
-            builder.names();
-        }
+        more.accept(builder);
         if (!withoutServices) {
             builder.monitors("a", "b", "c").coordinators(3).configurators(2).gateways(gateways);
         }
@@ -179,10 +178,10 @@ final class LabOptions {
      * switchover, and is then replaced by a new one.
      *
      * @param gateways the number of gateways, which clients do not need
-     * @param names whether the servers are declared by host name
+     * @param more adds to the lab that the options describe
      */
-    Lab startTrained(int gateways, boolean names) {
-        Lab first = start(gateways, names);
+    Lab startTrained(int gateways, Consumer<LabBuilder> more) {
+        Lab first = start(gateways, more);
         if (!first.recording()) {
             return first;
         }
@@ -194,12 +193,12 @@ final class LabOptions {
             SwitchoverOrder.give(first, first.primary().orElseThrow().name());
             SwitchoverOrder.awaitEnd(first);
         }
-        return start(gateways, names);
+        return start(gateways, more);
     }
 
     /** Starts a lab for measurements, with servers declared by IP address. */
     Lab startTrained(int gateways) {
-        return startTrained(gateways, false);
+        return startTrained(gateways, _ -> {});
     }
 
     /** Puts the cluster under pgbaton's management, unless {@code --no-services} was given. */

@@ -1,13 +1,19 @@
 package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabBuilder;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.Labs;
 import io.pgbaton.lab.cluster.SmallCluster;
 import io.pgbaton.lab.drill.DrillOutcome;
+import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.rest.FleetFailover;
 import io.pgbaton.lab.rest.IdleUsage;
 import io.pgbaton.lab.rest.RestMeasurement;
+import io.pgbaton.lab.server.ServiceKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -24,7 +30,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Measure the idle CPU and memory usage of pgbaton and the servers, then kill the",
-            "primary's host under load."
+            "primary's host under load. Each cluster has TLS, host names and a PgBouncer."
         })
 final class RestCommand implements Callable<Integer> {
     private static final int MOST = 50;
@@ -45,19 +51,27 @@ final class RestCommand implements Callable<Integer> {
         options.requireWhole("bench rest");
         json.check();
         Labs.requireNone();
-        try (Lab lab = options.startTrained(1)) {
+        try (Lab lab = options.startTrained(1, RestCommand::makeRealistic)) {
             lab.publish();
             options.adopt(lab, "0s");
             String services = BenchSetup.services(lab);
             Screen.show("services: " + services);
             List<RestResult> results = new ArrayList<>();
             results.add(measure(lab, List.of()));
+            Duration slowest = null;
             if (wanted > 1) {
-                results.add(measure(lab, startFurther(lab, wanted)));
+                List<SmallCluster> further = startFurther(lab, wanted);
+                results.add(measure(lab, further));
                 Screen.say("resource usage of each additional cluster:");
                 RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
+                Health.await(lab);
+                slowest = FleetFailover.slowest(lab, further);
+                Screen.say(
+                        "all %d primaries were killed at once: the slowest failover took %d ms"
+                                .formatted(wanted, slowest.toMillis()));
             }
-            json.write(() -> RestJson.write(lab.plan(), services, results));
+            Duration ofFleet = slowest;
+            json.write(() -> RestJson.write(lab.plan(), services, results, ofFleet));
             boolean good = results.stream().allMatch(RestResult::good);
             if (!good) {
                 Screen.say(
@@ -66,6 +80,13 @@ final class RestCommand implements Callable<Integer> {
             }
             return good ? 0 : 1;
         }
+    }
+
+    private static void makeRealistic(LabBuilder lab) {
+        lab.with(LabPlan.Extra.TLS)
+                .with(LabPlan.Extra.TLS_TO_NODES)
+                .names()
+                .jvmOption(ServiceKind.FAILOVER_COORDINATOR, "-Dpgbaton.fleet.most=" + 2 * MOST);
     }
 
     /** Returns the requested number of clusters, including the lab's main one. */
@@ -101,7 +122,9 @@ final class RestCommand implements Callable<Integer> {
 
     private static List<SmallCluster> startFurther(Lab lab, int wanted) {
         long begin = System.nanoTime();
-        Screen.say("starting %d clusters of three small nodes each".formatted(wanted - 1));
+        Screen.say(
+                "starting %d clusters of three small nodes and a PgBouncer each"
+                        .formatted(wanted - 1));
         List<SmallCluster> further = new ArrayList<>();
         for (int number = 2; number <= wanted; number++) {
             SmallCluster cluster = SmallCluster.of(number, lab.run());

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.rest.Cost;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats the results of {@code bench rest} as JSON: the idle resource usage, and the failovers
@@ -14,7 +16,11 @@ final class RestJson {
 
     private RestJson() {}
 
-    static String write(LabPlan plan, String services, List<RestResult> results) {
+    /**
+     * @param slowest the slowest failover after all primaries were killed; null with one cluster
+     */
+    static String write(
+            LabPlan plan, String services, List<RestResult> results, @Nullable Duration slowest) {
         ObjectNode root = BenchJson.root(plan, BenchFailure.KILLED, services);
         ArrayNode runs = root.putArray("runs");
         for (RestResult result : results) {
@@ -26,6 +32,9 @@ final class RestJson {
         }
         if (results.size() > 1) {
             costs(root.putObject("eachFurtherCluster"), RestResult.eachFurther(results));
+        }
+        if (slowest != null) {
+            root.put("slowestFleetFailoverMillis", slowest.toMillis());
         }
         return BenchJson.text(root);
     }

@@ -9,6 +9,7 @@ import io.pgbaton.lab.cluster.SmallCluster;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunCgroups;
+import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +143,12 @@ public final class RestMeasurement {
                 part("etcd", lab.plan().etcdNames().stream()),
                 part("Kafka", lab.hosts().stream().filter(host -> host.startsWith("kafka"))),
                 part("PostgreSQL", nodes.map(PostgresServer::host)),
-                part("PgBouncer", Stream.of(lab.pgbouncer().host())));
+                part(
+                        "PgBouncer",
+                        Stream.concat(
+                                        Stream.of(lab.pgbouncer()),
+                                        further.stream().map(SmallCluster::pool))
+                                .map(PgBouncerServer::host)));
     }
 
     private Part part(String name, Stream<String> hosts) {

@@ -22,13 +22,14 @@ public record LabNames(RunFolder run) {
         return host + DOMAIN;
     }
 
-    /** Makes the run use DNS names for the given hosts. */
+    /** Makes the run use DNS names for the given hosts, in addition to any earlier ones. */
     public void assign(Map<String, String> hostsByAddress) {
         RunFolder.writeAtomically(
                 table(),
-                hostsByAddress.entrySet().stream()
-                        .map(host -> host.getKey() + " " + of(host.getValue()) + "\n")
-                        .collect(Collectors.joining()));
+                (assigned() ? Secrets.read(table()).strip() + "\n" : "")
+                        + hostsByAddress.entrySet().stream()
+                                .map(host -> host.getKey() + " " + of(host.getValue()) + "\n")
+                                .collect(Collectors.joining()));
     }
 
     public boolean assigned() {

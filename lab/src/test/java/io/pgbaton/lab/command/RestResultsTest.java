@@ -40,7 +40,10 @@ class RestResultsTest {
     void shouldReportEachRunAndTheCostPerAdditionalClusterInJson() throws IOException {
         // When
         JsonNode json =
-                new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE, ELEVEN)));
+                new ObjectMapper()
+                        .readTree(
+                                RestJson.write(
+                                        PLAN, "jvm", List.of(ONE, ELEVEN), Duration.ofSeconds(2)));
 
         // Then
         assertThat(json.path("machine").path("nodes").asInt()).isEqualTo(3);
@@ -56,7 +59,8 @@ class RestResultsTest {
     @Test
     void shouldReportNoAdditionalClusterIfThereIsNone() throws IOException {
         // When
-        JsonNode json = new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE)));
+        JsonNode json =
+                new ObjectMapper().readTree(RestJson.write(PLAN, "jvm", List.of(ONE), null));
 
         // Then
         assertThat(json.has("eachFurtherCluster")).isFalse();
