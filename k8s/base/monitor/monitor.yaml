@@ -65,8 +65,10 @@ spec:
             failureThreshold: 10
           readinessProbe:
             httpGet: { path: /q/health/ready, port: http, scheme: HTTPS }
-            periodSeconds: 5
-            timeoutSeconds: 10
+            periodSeconds: 10
+            timeoutSeconds: 30
+            # A slow monitor stays in its Service, because it has no substitute.
+            failureThreshold: 30
           resources:
             requests: { cpu: 100m, memory: 192Mi }
             limits: { memory: 384Mi }

@@ -72,8 +72,8 @@ livenessProbe:
   failureThreshold: 10
 readinessProbe:
   httpGet: { path: /q/health/ready, port: http, scheme: {{ . }} }
-  periodSeconds: 5
-  timeoutSeconds: 10
+  periodSeconds: 10
+  timeoutSeconds: 30
 {{- end }}
 
 {{/* The container of a shared service. Takes a dictionary: root, name, port, the chart's variables (own) and the service's section of the values (values). */}}
@@ -94,6 +94,10 @@ env:
 ports:
   - { name: http, containerPort: {{ .port }} }
 {{ include "pgbaton.probes" "HTTPS" }}
+{{- if eq .name "health-monitor" }}
+  # A slow monitor stays in its Service, because it has no substitute.
+  failureThreshold: 30
+{{- end }}
 resources: {{ toJson .values.resources }}
 volumeMounts:
   - { name: secrets, mountPath: /run/secrets/pgbaton, readOnly: true }

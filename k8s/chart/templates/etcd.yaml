@@ -43,7 +43,7 @@ spec:
             - { name: metrics, containerPort: 2381 }
           readinessProbe:
             httpGet: { path: /health, port: metrics }
-            periodSeconds: 2
+            periodSeconds: 5
             timeoutSeconds: 10
           resources: {{ toJson .Values.etcd.resources }}
           volumeMounts:

@@ -15,7 +15,7 @@ rules:
   - { apiGroups: [""], resources: [secrets], verbs: [get, create, update] }
   - { apiGroups: [""], resources: [configmaps], verbs: [get, create, patch] }
   - { apiGroups: [""], resources: [services], verbs: [get, list, create, patch, delete] }
-  - { apiGroups: [""], resources: [pods], verbs: [get, list, patch, delete] }
+  - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete] }
   - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, patch] }
   - { apiGroups: [""], resources: [nodes], verbs: [get] }
   - { apiGroups: [""], resources: [events], verbs: [create] }

@@ -2,4 +2,3 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../../k8s/overlays/lab]
-components: [../long-probe-timeout]

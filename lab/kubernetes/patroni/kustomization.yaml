@@ -3,7 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-patroni
 resources: [../../../k8s/overlays/lab-patroni]
-components: [../../../k8s/components/guarded, ../long-probe-timeout]
+components: [../../../k8s/components/guarded]
 replicas:
   - { name: gateway, count: 0 }
 patches:

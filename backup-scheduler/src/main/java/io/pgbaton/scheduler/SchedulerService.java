@@ -25,6 +25,7 @@ import jakarta.enterprise.event.Observes;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -51,14 +52,13 @@ public class SchedulerService {
 
     SchedulerService(
             SchedulerConfig config,
-            @ConfigProperty(name = "kafka.bootstrap.servers", defaultValue = "127.0.0.1:9092")
-                    String bootstrap,
+            @ConfigProperty(name = "kafka.bootstrap.servers") Optional<String> bootstrap,
             @Identifier("default-kafka-broker") Map<String, Object> kafka,
             @ConfigProperty(name = "quarkus.http.host") String host,
             @ConfigProperty(name = "quarkus.http.port") int port,
             Vertx vertx) {
         this.config = config;
-        this.kafka = new Brokers(bootstrap, kafka);
+        this.kafka = Brokers.orDefault(bootstrap, kafka);
         this.address = host + ":" + port;
         this.dialer = new PgDialer(vertx);
     }

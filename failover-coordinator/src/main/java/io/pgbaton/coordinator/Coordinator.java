@@ -39,6 +39,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.Topic;
 import io.pgbaton.http.HttpConfig;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.status.MonitorClient;
 import io.quarkus.runtime.Startup;
 import io.smallrye.common.annotation.Identifier;
@@ -56,7 +57,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +71,6 @@ public class Coordinator {
     private static final Logger LOG = Logger.getLogger(Coordinator.class);
     private static final Duration MONITOR_CONNECT = Duration.ofMillis(500);
 
-    /** The MicroProfile Config ordinal of the service's built-in settings. */
-    private static final int OWN_SETTINGS = 250;
-
     private final Map<String, DeciderElection> elections = new ConcurrentHashMap<>();
     private final Map<String, EvidenceFeed> evidence = new ConcurrentHashMap<>();
     private final Map<String, PoolFeed> pools = new ConcurrentHashMap<>();
@@ -84,6 +81,7 @@ public class Coordinator {
     private final Vertx vertx;
     private final EtcdStore store;
     private final ClusterFeed feed;
+    private final EtcdMirror mirror;
     private final EtcdDataLossMarker oldCopies;
     private final EventPublisher publisher;
     private final KafkaSink events;
@@ -104,7 +102,7 @@ public class Coordinator {
             Vertx vertx,
             MeterRegistry meters,
             Instance<KubernetesClient> kubernetes,
-            @ConfigProperty(name = "kafka.bootstrap.servers") ConfigValue bootstrap,
+            @ConfigProperty(name = "kafka.bootstrap.servers") Optional<String> bootstrap,
             @Identifier("default-kafka-broker") Map<String, Object> kafka,
             @ConfigProperty(name = "quarkus.http.host") String host,
             @ConfigProperty(name = "quarkus.http.port") int port) {
@@ -128,15 +126,16 @@ public class Coordinator {
                                 : PodDirectory.none();
         this.vertx = vertx;
         this.store = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
-        Brokers brokers = new Brokers(bootstrap.getValue(), kafka);
+        Brokers brokers = Brokers.orDefault(bootstrap, kafka);
         this.publisher = new EventPublisher(brokers, "/pgbaton/failover-coordinator/" + instance);
         this.events =
                 new KafkaSink(
                         publisher,
-                        bootstrap.getSourceOrdinal() > OWN_SETTINGS,
+                        brokers.configured(),
                         () -> !decidedClusters().isEmpty(),
                         new Topics(brokers)::ensure);
         this.feed = new ClusterFeed(store, ClusterHosts.cachingListener(this::seen));
+        this.mirror = new EtcdMirror(store);
         this.oldCopies = new EtcdDataLossMarker(store, instance, Clock.systemUTC());
         feed.onLoss(this::handleEtcdDataLoss);
         MonitorDirectory monitors = new MonitorDirectory(store);
@@ -147,10 +146,11 @@ public class Coordinator {
                         asking,
                         () -> !decidedClusters().isEmpty(),
                         this::needsObservations,
+                        this::poller,
                         this::answered);
         this.fallback =
                 KafkaFallback.start(
-                        this::hasUnresponsiveVantage,
+                        () -> events.isExpected() && hasUnresponsiveVantage(),
                         () ->
                                 new EventFollower(
                                         brokers, Set.of(Topic.OBSERVATIONS), this::fromKafka));
@@ -173,6 +173,7 @@ public class Coordinator {
         meters.gauge("pgbaton.decider", elections, s -> decidedClusters().size());
         meters.gauge("pgbaton.events.queued", publisher, EventPublisher::queued);
         fleetFeed.start();
+        mirror.start();
         feed.start();
         this.audit =
                 new AuditRelay(
@@ -249,6 +250,16 @@ public class Coordinator {
                 .anyMatch(cluster -> evidence(cluster).needsPoll(vantage));
     }
 
+    /** Omits this coordinator's name while it needs Kafka, because no usable response arrives. */
+    private MonitorClient.Poller poller(String vantage) {
+        List<String> decided = decidedClusters();
+        if (decided.stream().anyMatch(cluster -> evidence(cluster).isUnresponsive(vantage))) {
+            return new MonitorClient.Poller("", List.of());
+        }
+        return new MonitorClient.Poller(
+                instance, decided.stream().filter(cluster -> !evidence(cluster).isIdle()).toList());
+    }
+
     private boolean names(String cluster, String vantage) {
         return feed.view(cluster)
                 .map(ClusterView::spec)
@@ -261,13 +272,17 @@ public class Coordinator {
         answer.pools().forEach(pool -> pools(pool.cluster()).add(pool));
         Map<String, List<NodeObserved>> byCluster =
                 answer.nodes().stream().collect(Collectors.groupingBy(NodeObserved::cluster));
-        for (String cluster : decidedClusters()) {
+        List<String> included = answer.clusters();
+        for (String cluster : included == null ? decidedClusters() : included) {
             if (Boolean.TRUE.equals(answer.overloaded())) {
                 evidence(cluster).recordOverload(vantage);
             }
             evidence(cluster)
                     .addPollResponse(
                             vantage, clock, askedNanos, byCluster.getOrDefault(cluster, List.of()));
+            if (included != null) {
+                evidence(cluster).wake();
+            }
         }
     }
 
@@ -315,6 +330,7 @@ public class Coordinator {
         return new DeciderContext(
                 cluster,
                 store,
+                mirror::viewIfCurrent,
                 () -> feed.view(cluster),
                 evidence(cluster),
                 pools(cluster),
@@ -358,6 +374,7 @@ public class Coordinator {
         fallback.close();
         asking.close();
         fleetFeed.close();
+        mirror.close();
         feed.close();
         events.close();
         publisher.close();

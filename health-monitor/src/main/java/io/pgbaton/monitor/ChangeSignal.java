@@ -3,7 +3,9 @@ package io.pgbaton.monitor;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -14,19 +16,28 @@ import java.util.concurrent.TimeUnit;
 final class ChangeSignal {
 
     private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
+    private final Map<String, Long> changedAt = new TreeMap<>();
     private long count;
 
-    /** Counts a change and completes all waiting futures, on another thread. */
-    void signal() {
+    /** Counts a change in a cluster and completes all waiting futures, on another thread. */
+    void signal(String cluster) {
         List<CompletableFuture<Void>> answered;
         synchronized (this) {
-            count++;
+            changedAt.put(cluster, ++count);
             answered = List.copyOf(waiting);
             waiting.clear();
         }
         if (!answered.isEmpty()) {
             Thread.startVirtualThread(() -> answered.forEach(one -> one.complete(null)));
         }
+    }
+
+    /** Returns the clusters that have changed since the count had this value. */
+    synchronized List<String> changedSince(long known) {
+        return changedAt.entrySet().stream()
+                .filter(change -> change.getValue() > known)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Returns the number of changes since this monitor started. */

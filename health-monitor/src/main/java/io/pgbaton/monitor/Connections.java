@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -46,12 +47,11 @@ class Connections implements ExternalServices {
     Connections(
             MonitorConfig config,
             Vertx vertx,
-            @ConfigProperty(name = "kafka.bootstrap.servers", defaultValue = "127.0.0.1:9092")
-                    String bootstrap,
+            @ConfigProperty(name = "kafka.bootstrap.servers") Optional<String> bootstrap,
             @Identifier("default-kafka-broker") Map<String, Object> kafka) {
         this.config = config;
         this.vertx = vertx;
-        this.kafka = new Brokers(bootstrap, kafka);
+        this.kafka = Brokers.orDefault(bootstrap, kafka);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.pgbaton.monitor;
 
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.Member;
+import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.monitor.domain.WatchPlan;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +28,10 @@ final class FleetWatch implements AutoCloseable {
     /** Updates a cluster's watches to match its current state in etcd. */
     synchronized void reconcile(ClusterView view) {
         servers.compute(view.name(), (_, _) -> view.servers());
+        Versioned<Member> decider = view.decider();
+        context.observations()
+                .demand()
+                .setDecider(view.name(), decider == null ? null : decider.value().id());
         reconcile(WatchPlan.of(view));
         if (view.spec() == null) {
             context.measures().removeCluster(view.name());

@@ -19,6 +19,7 @@ import jakarta.enterprise.event.Observes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -106,17 +107,23 @@ class MonitorService {
                 config.vantage().orElse(""), clock.now(), isOverloaded(), cluster);
     }
 
+    /** Returns the body of {@code GET /observations}, with the clusters that have changed. */
+    Observations.Newest changedSince(long known) {
+        return observations.changedSince(
+                config.vantage().orElse(""), clock.now(), isOverloaded(), known);
+    }
+
+    void recordPoll(String coordinator, Set<String> busy) {
+        observations.demand().recordPoll(coordinator, busy, clock.nanos());
+    }
+
     /**
-     * Returns the body of {@code GET /observations} as soon as the change counter differs from the
-     * caller's, or after 2 s.
+     * Completes as soon as the change counter differs from the caller's, or after 2 s.
      *
      * @param known the {@code news} counter from the caller's previous response
      */
-    CompletionStage<Observations.Newest> newest(@Nullable String cluster, long known) {
-        return observations
-                .newsSignal()
-                .whenChanged(known, LONGEST_WAIT)
-                .thenApply(signalled -> newest(cluster));
+    CompletionStage<Void> whenChanged(long known) {
+        return observations.newsSignal().whenChanged(known, LONGEST_WAIT);
     }
 
     /**

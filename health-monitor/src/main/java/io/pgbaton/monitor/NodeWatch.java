@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node on its own virtual thread, for as long as the node is in the cluster file. Probes
- * run at a fixed interval, and also immediately when the connection breaks or a late answer
- * arrives, {@code refusedGap} after a first refused connection, and {@code silence} after a first
- * missed probe.
+ * run at a fixed interval, less often on a standby of an idle cluster, and also immediately when
+ * the connection breaks or a late answer arrives, {@code refusedGap} after a first refused
+ * connection, and {@code silence} after a first missed probe.
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -183,14 +183,22 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         }
         if (!Thread.currentThread().isInterrupted()) {
             double latencyMillis = latency.toNanos() / 1e6;
-            context.report(observed(result, after, latencyMillis));
+            Duration decisive =
+                    target.silence().multipliedBy(2).plus(target.refusedGap()).plusSeconds(2);
+            context.report(observed(result, after, latencyMillis), decisive);
             if (after.outcome() == ProbeOutcome.SILENT) {
-                repeater.repeat(() -> context.publish(observed(result, after, latencyMillis)));
+                repeater.repeat(
+                        () -> context.publish(observed(result, after, latencyMillis), decisive));
             }
             logChange(after, result);
         }
         if (cadence.probesOthersAfter(before, after)) {
             probeOtherNodes();
+        }
+        if (result instanceof ProbeResult.Answered answered
+                && answered.state().inRecovery()
+                && context.isIdle(cluster)) {
+            return cadence.nextIdleTick(after.lastNanos());
         }
         return deadline.nextProbe(after, cadence.nextProbe(after));
     }

@@ -3,14 +3,15 @@ package io.pgbaton.monitor;
 import io.pgbaton.cluster.store.Store.StoreHealth;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
+import io.pgbaton.monitor.domain.Demand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Observations {
 
-    private final Map<Subject, NodeObserved> nodes = new ConcurrentSkipListMap<>();
-    private final Map<Subject, PoolObserved> pools = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Subject, NodeObserved> nodes = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Subject, PoolObserved> pools = new ConcurrentSkipListMap<>();
     private final Map<Subject, String> notAsked = new ConcurrentSkipListMap<>();
     private final Map<String, String> writable = new ConcurrentHashMap<>();
     private final ChangeSignal newsSignal = new ChangeSignal();
+    private final Demand demand = new Demand();
     private volatile StoreHealth etcd = new StoreHealth(false, List.of(), List.of());
 
     private record Subject(String cluster, String name) implements Comparable<Subject> {
@@ -37,6 +39,10 @@ final class Observations {
     /** Returns the signal that fires when a newly stored observation shows a significant change. */
     ChangeSignal newsSignal() {
         return newsSignal;
+    }
+
+    Demand demand() {
+        return demand;
     }
 
     /** Stores a node's observation and returns the previous one, or null if there was none. */
@@ -107,18 +113,49 @@ final class Observations {
      * @param cluster the cluster's name, or null for all clusters
      */
     Newest newest(String vantage, Instant at, boolean overloaded, @Nullable String cluster) {
-        Predicate<String> wanted = name -> cluster == null || cluster.equals(name);
+
         // Read the counter before the observations, so that a concurrent change is reported twice
         // rather than missed.
         long news = newsSignal.count();
+        List<String> clusters = cluster == null ? null : List.of(cluster);
         return new Newest(
                 vantage,
                 at,
                 news,
                 overloaded,
-                nodes.values().stream().filter(seen -> wanted.test(seen.cluster())).toList(),
-                pools.values().stream().filter(seen -> wanted.test(seen.cluster())).toList(),
+                clusters,
+                of(nodes, clusters),
+                of(pools, clusters),
                 etcd);
+    }
+
+    /** Returns the latest observations of the clusters that have changed since this counter. */
+    Newest changedSince(String vantage, Instant at, boolean overloaded, long known) {
+        long news = newsSignal.count();
+        List<String> clusters = known < 0 || known > news ? null : newsSignal.changedSince(known);
+        return new Newest(
+                vantage,
+                at,
+                news,
+                overloaded,
+                clusters,
+                of(nodes, clusters),
+                of(pools, clusters),
+                etcd);
+    }
+
+    private static <T> List<T> of(NavigableMap<Subject, T> all, @Nullable List<String> clusters) {
+        if (clusters == null) {
+            return List.copyOf(all.values());
+        }
+        return clusters.stream()
+                .flatMap(
+                        name ->
+                                all
+                                        .subMap(new Subject(name, ""), new Subject(name + '\0', ""))
+                                        .values()
+                                        .stream())
+                .toList();
     }
 
     /**
@@ -128,6 +165,7 @@ final class Observations {
      *     compute an observation's age even if its own clock differs
      * @param news the number of significant changes since the monitor started
      * @param overloaded whether the monitor gets too little CPU time to report timeouts
+     * @param clusters the clusters to which the response is limited; null if it has all
      * @param etcd whether an etcd quorum responds to this vantage, and which members do
      */
     record Newest(
@@ -135,6 +173,7 @@ final class Observations {
             Instant at,
             long news,
             boolean overloaded,
+            @Nullable List<String> clusters,
             List<NodeObserved> nodes,
             List<PoolObserved> pools,
             StoreHealth etcd) {}

@@ -9,14 +9,15 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code GET /observations}: the latest observation of every node and pool, in the same
- * format as the events, and etcd's health. It is used by operators, and by coordinators while they
- * make a decision or while Kafka is unreachable.
+ * format as the events, and etcd's health. It is used by operators and by coordinators.
  */
 @Path("/observations")
 public class ObservationsResource {
@@ -32,16 +33,32 @@ public class ObservationsResource {
      *
      * @param after the {@code news} counter of an earlier response; if given, the response waits
      *     until the counter changes, for at most 2 s
+     * @param changed whether a response that has waited is limited to the clusters that changed
+     * @param coordinator the name of the coordinator that polls
+     * @param busy those of that coordinator's clusters that are not idle
      */
     @GET
     @NonBlocking
     @Produces(MediaType.APPLICATION_JSON)
     public CompletionStage<byte[]> newest(
             @QueryParam("cluster") @Nullable String cluster,
-            @QueryParam("after") @Nullable Long after) {
-        return after == null
-                ? CompletableFuture.completedFuture(json(monitor.newest(cluster)))
-                : monitor.newest(cluster, after).thenApply(ObservationsResource::json);
+            @QueryParam("after") @Nullable Long after,
+            @QueryParam("changed") boolean changed,
+            @QueryParam("coordinator") @Nullable String coordinator,
+            @QueryParam("busy") List<String> busy) {
+        if (coordinator != null) {
+            monitor.recordPoll(coordinator, Set.copyOf(busy));
+        }
+        if (after == null) {
+            return CompletableFuture.completedFuture(json(monitor.newest(cluster)));
+        }
+        return monitor.whenChanged(after)
+                .thenApply(
+                        _ ->
+                                json(
+                                        changed && cluster == null
+                                                ? monitor.changedSince(after)
+                                                : monitor.newest(cluster)));
     }
 
     private static byte[] json(Observations.Newest newest) {

@@ -10,7 +10,10 @@ import io.pgbaton.monitor.domain.WatchPlan.PoolTarget;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Checks one pool once a second, on its own virtual thread. */
+/**
+ * Checks one pool once a second, or every other second in an idle cluster, on its own virtual
+ * thread.
+ */
 final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
 
     private final String cluster;
@@ -81,7 +84,8 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                 && !Thread.currentThread().isInterrupted()) {
             context.report(logins == null ? seen : logins.addTo(seen));
         }
-        return cadence.nextTick(clock.nanos());
+        long next = cadence.nextTick(clock.nanos());
+        return context.isIdle(cluster) ? cadence.nextTick(next) : next;
     }
 
     @Override

@@ -3,11 +3,14 @@ package io.pgbaton.monitor;
 import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
+import io.pgbaton.events.Event;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
+import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.Background;
 import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.SignificantChange;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,28 +40,52 @@ record WatchContext(
     }
 
     /** Publishes the result of a probe, and records it in the metrics. */
-    void report(NodeObserved seen) {
-        publish(seen);
+    void report(NodeObserved seen, Duration decisive) {
+        publish(seen, decisive);
         measures.recordProbe(seen);
     }
 
-    void publish(NodeObserved seen) {
+    /**
+     * @param decisive how long each failed probe is sent at once, because it may decide a failover
+     */
+    void publish(NodeObserved seen, Duration decisive) {
         NodeObserved before = observations.put(seen);
-        if (SignificantChange.between(before, seen)) {
+        boolean significant =
+                SignificantChange.between(before, seen)
+                        || SignificantChange.isEarlyFailure(seen, decisive);
+        if (significant || seen.outcome() != ProbeOutcome.ANSWERED) {
+            observations.demand().recordDisturbance(seen.cluster(), clock.nanos());
+        }
+        if (significant) {
             publisher.publish(seen);
-            observations.newsSignal().signal();
+            observations.newsSignal().signal(seen.cluster());
         } else {
-            publisher.publishDeferred(seen);
+            publishUnchanged(seen, "node " + seen.node());
         }
     }
 
     void report(PoolObserved seen) {
         PoolObserved before = observations.put(seen);
         if (SignificantChange.between(before, seen)) {
+            observations.demand().recordDisturbance(seen.cluster(), clock.nanos());
             publisher.publish(seen);
+            observations.newsSignal().signal(seen.cluster());
         } else {
-            publisher.publishDeferred(seen);
+            publishUnchanged(seen, "pool " + seen.pool());
         }
         measures.poolChecked(seen);
+    }
+
+    /** Returns whether a cluster's standbys and pools may be checked less often. */
+    boolean isIdle(String cluster) {
+        return observations.demand().isIdle(cluster, clock.nanos()) && observations.etcd().quorum();
+    }
+
+    private void publishUnchanged(Event seen, String name) {
+        // Without etcd, this monitor does not know whether the decider is still the same.
+        if (observations.demand().claimPublication(seen.cluster(), name, clock.nanos())
+                || !observations.etcd().quorum()) {
+            publisher.publishDeferred(seen);
+        }
     }
 }

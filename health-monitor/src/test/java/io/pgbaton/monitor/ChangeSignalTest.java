@@ -20,7 +20,7 @@ class ChangeSignalTest {
         assertThat(waiting).isNotDone();
 
         // When
-        newsSignal.signal();
+        newsSignal.signal("orders");
 
         // Then
         await().until(waiting::isDone);
@@ -32,7 +32,7 @@ class ChangeSignalTest {
     void shouldRespondImmediatelyToAReaderThatMissedAChange() {
         // Given
         long known = newsSignal.count();
-        newsSignal.signal();
+        newsSignal.signal("orders");
 
         // When, Then
         assertThat(newsSignal.whenChanged(known, LONG)).isDone();

@@ -231,4 +231,23 @@ class FleetWatchTest {
                 List.of(),
                 null);
     }
+
+    @Test
+    void shouldReturnOnlyTheClustersThatChanged() {
+        // Given
+        fleet.reconcile(plan(List.of("pg1")));
+        await().until(() -> observations.newsSignal().count() > 0);
+        long known = observations.newsSignal().count();
+
+        // When
+        fleet.reconcile(new WatchPlan("orders-2", plan(List.of("pg2")).nodes(), List.of(), null));
+        await().until(() -> observations.newsSignal().count() > known);
+
+        // Then
+        Observations.Newest changed = observations.changedSince("a", Instant.EPOCH, false, known);
+        assertThat(changed.clusters()).containsExactly("orders-2");
+        assertThat(changed.nodes()).extracting(NodeObserved::node).containsExactly("pg2");
+        assertThat(observations.changedSince("a", Instant.EPOCH, false, -1).nodes()).hasSize(2);
+        assertThat(observations.newest("a", Instant.EPOCH, false, "orders").nodes()).hasSize(1);
+    }
 }

@@ -263,8 +263,7 @@ class ArchitectureTest {
                     .that()
                     .resideInAPackage("io.pgbaton.gateway..")
                     .and()
-                    .resideOutsideOfPackages(
-                            "io.pgbaton.gateway.webhook..", "io.pgbaton.gateway.store..")
+                    .resideOutsideOfPackages("io.pgbaton.gateway.webhook..")
                     .should()
                     .dependOnClassesThat()
                     .haveFullyQualifiedName("io.pgbaton.cluster.store.Change")

@@ -17,6 +17,7 @@ import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.cluster.ControlPlane;
 import io.pgbaton.operator.cluster.ManagedCluster;
 import io.pgbaton.operator.cluster.Teardown;
+import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.BatonClusterStatus;
 import io.pgbaton.operator.status.Observation;
@@ -25,14 +26,16 @@ import io.pgbaton.operator.status.StatusReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
- * The controller of BatonCluster resources. It polls, because most of a cluster's state is in etcd
- * and on the health-monitors.
+ * The controller of BatonCluster resources. It polls a cluster that is changing or unhealthy,
+ * because only the health-monitors know the nodes' state. Watches tell when a healthy one changes.
  */
 @ControllerConfiguration(name = "batoncluster", finalizerName = "pgbaton.io/cluster")
 public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner<BatonCluster> {
@@ -52,12 +55,26 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
             BatonCluster resource, Context<BatonCluster> context) {
         ControlPlane plane = service.plane();
         Instant now = plane.clock().instant();
-        Observation seen =
+        ManagedCluster cluster =
                 byUid.computeIfAbsent(
-                                resource.getMetadata().getUid(), _ -> new ManagedCluster(plane))
-                        .reconcile(resource);
+                        resource.getMetadata().getUid(), _ -> new ManagedCluster(plane));
+        Optional<?> versions =
+                plane.changes()
+                        .versions(Names.of(resource).cluster())
+                        .map(
+                                watched ->
+                                        List.of(
+                                                watched,
+                                                resource.getMetadata().getResourceVersion()));
+        if (cluster.quietPeriod().lasts(versions, now)) {
+            return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
+        }
+        Observation seen = cluster.reconcile(resource);
         BatonClusterStatus status = new StatusReport(seen).forResource(resource, now);
         if (status.equals(resource.getStatus())) {
+            if (status.settled()) {
+                cluster.quietPeriod().begin(versions, now);
+            }
             return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
         }
         StatusEvents.between(resource.getStatus(), status)

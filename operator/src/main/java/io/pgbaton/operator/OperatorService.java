@@ -4,11 +4,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.operations.status.MonitorClient;
+import io.pgbaton.operator.adapter.ClusterChanges;
 import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.cluster.ControlPlane;
 import io.pgbaton.operator.cluster.SystemSecrets;
 import io.pgbaton.operator.objects.Installation;
+import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.pki.Authority;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
@@ -66,6 +68,7 @@ public class OperatorService {
 
     void stop(@Observes ShutdownEvent event) {
         Optional.ofNullable(thread).ifPresent(Thread::interrupt);
+        Optional.ofNullable(plane).ifPresent(started -> started.changes().close());
     }
 
     /** Returns the control plane, which exists before the controller starts. */
@@ -105,7 +108,8 @@ public class OperatorService {
                             objects,
                             store,
                             new EtcdUsers(store.accounts()),
-                            monitors::fetch,
+                            monitors,
+                            new ClusterChanges(store, objects.client(), Names.CLUSTER_LABEL),
                             () -> Objects.requireNonNull(authority),
                             Clock.systemUTC());
         }

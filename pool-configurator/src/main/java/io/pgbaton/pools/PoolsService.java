@@ -32,6 +32,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -61,13 +62,12 @@ public class PoolsService {
 
     PoolsService(
             PoolsConfig config,
-            @ConfigProperty(name = "kafka.bootstrap.servers", defaultValue = "127.0.0.1:9092")
-                    String bootstrap,
+            @ConfigProperty(name = "kafka.bootstrap.servers") Optional<String> bootstrap,
             @Identifier("default-kafka-broker") Map<String, Object> kafka,
             MeterRegistry meters,
             Vertx vertx) {
         this.config = config;
-        this.kafka = new Brokers(bootstrap, kafka);
+        this.kafka = Brokers.orDefault(bootstrap, kafka);
         this.meters = meters;
         this.dialer = new PgDialer(vertx);
         this.hosts = new PoolHosts(config.hostsFile().orElse(null));

@@ -10,6 +10,8 @@ import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.connect.retry.Backoff;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -38,6 +40,9 @@ final class ArchiveWatch implements Runnable {
     private static final Logger LOG = Logger.getLogger(ArchiveWatch.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
 
+    /** The longest interval between checks, each of which is a login, while nothing changes. */
+    private static final Duration ROUTINE = Duration.ofMinutes(1);
+
     /**
      * The upgrade states in which the inactive side exists and is expected to receive all changes.
      */
@@ -48,6 +53,10 @@ final class ArchiveWatch implements Runnable {
     private final Supplier<Optional<ClusterView>> view;
     private final Function<Backup, ArchivingTracker> begin;
     private final Map<Backup, ArchivingTracker> sides = new HashMap<>();
+    private final LongSupplier nanos;
+    private final Backoff pauses = new Backoff(EVERY, ROUTINE);
+    private long checkedRevision = -1;
+    private long dueAt;
 
     /**
      * Creates the monitor.
@@ -62,6 +71,7 @@ final class ArchiveWatch implements Runnable {
             Function<Backup, BackupTool> tools) {
         this.context = context;
         this.view = view;
+        this.nanos = nanos;
         this.begin = backup -> new ArchivingTracker(context, backup, nanos, tools);
     }
 
@@ -69,12 +79,30 @@ final class ArchiveWatch implements Runnable {
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                view.get().ifPresent(this::check);
+                view.get().ifPresent(this::checkIfDue);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "WAL archiving check failed cluster=%s", context.cluster());
             }
             LockSupport.parkNanos(EVERY.toNanos());
         }
+    }
+
+    /**
+     * Checks archiving if the cluster has changed, and otherwise at growing intervals. During a
+     * major upgrade the interval does not grow, because the inactive side waits for its permit.
+     */
+    void checkIfDue(ClusterView now) {
+        Versioned<MajorUpgrade> upgrade = now.majorUpgrade();
+        if (now.revision() != checkedRevision || (upgrade != null && !upgrade.value().hasEnded())) {
+            pauses.reset();
+        } else if (nanos.getAsLong() - dueAt < 0) {
+            return;
+        }
+        checkedRevision = now.revision();
+        check(now);
+        boolean healthy = sides.values().stream().allMatch(ArchivingTracker::isHealthy);
+        // WAL piles up until a repository can be prepared, so that is retried twice as often.
+        dueAt = nanos.getAsLong() + pauses.next().dividedBy(healthy ? 1 : 2).toNanos();
     }
 
     /** Checks archiving once, for the given cluster state. */

@@ -8,10 +8,12 @@ import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.scheduler.domain.RunPlan;
 import java.util.EnumMap;
 import java.util.Map;
@@ -34,6 +36,7 @@ final class SchedulerTerm implements Runnable {
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
     private final StoredRuns runs;
+    private final EtcdMirror mirror;
     private final NewRepositoryLocation places;
     private final Map<RunKind, Job> jobs = new EnumMap<>(RunKind.class);
 
@@ -42,6 +45,7 @@ final class SchedulerTerm implements Runnable {
         this.view = view;
 
         this.runs = new StoredRuns(context.store(), context.cluster(), fence);
+        this.mirror = new EtcdMirror(context.store(), BackupKeys.prefix(context.cluster()));
         this.places =
                 new NewRepositoryLocation(
                         BackupTool::of,
@@ -55,6 +59,7 @@ final class SchedulerTerm implements Runnable {
     @Override
     public void run() {
         LOG.infof("started managing backups cluster=%s", context.cluster());
+        mirror.start();
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 view.get().ifPresent(this::startDueRuns);
@@ -67,6 +72,7 @@ final class SchedulerTerm implements Runnable {
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
+        mirror.close();
         LOG.infof("stopped managing backups cluster=%s", context.cluster());
     }
 
@@ -84,7 +90,11 @@ final class SchedulerTerm implements Runnable {
         for (RunKind kind : RunKind.values()) {
             boolean bare =
                     kind == RunKind.BACKUP && places.needsFirstBackup(backup, now.majorUpgrade());
-            serve(kind, spec, topology.value(), runs.plan(kind, backup, bare));
+            // The cache only tells whether there is work; the work itself starts from etcd's data.
+            RunPlan cached = runs.plan(mirror.viewIfCurrent(), kind, backup, bare);
+            if (!(cached.next(context.clock().instant()) instanceof RunPlan.Step.Idle)) {
+                serve(kind, spec, topology.value(), runs.plan(context.store(), kind, backup, bare));
+            }
         }
     }
 

@@ -47,16 +47,17 @@ final class StoredRuns {
     /**
      * Reads the stored state for one kind of run and returns its plan.
      *
+     * @param source etcd, or a cache of it
      * @param bare whether the repository location is new and has no full backup
      */
-    RunPlan plan(RunKind kind, Backup backup, boolean bare) {
+    RunPlan plan(Store source, RunKind kind, Backup backup, boolean bare) {
         return RunPlan.of(
                 kind,
                 backup,
-                store.get(BackupKeys.lastHandledDueTime(cluster, kind))
+                source.get(BackupKeys.lastHandledDueTime(cluster, kind))
                         .map(served -> served.value().due())
                         .orElse(null),
-                store.get(BackupKeys.run(cluster, kind)).map(Versioned::value).orElse(null),
+                source.get(BackupKeys.run(cluster, kind)).map(Versioned::value).orElse(null),
                 bare);
     }
 

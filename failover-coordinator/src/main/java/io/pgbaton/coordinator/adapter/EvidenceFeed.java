@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.coordinator.domain.CalmEvidence;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.LastAnswer;
 import io.pgbaton.coordinator.domain.LatestObservations;
@@ -27,6 +28,9 @@ public final class EvidenceFeed {
      */
     static final Duration SILENCE = Duration.ofMillis(400);
 
+    /** The same limit for an idle cluster, whose observations are valid for longer. */
+    private static final Duration IDLE_SILENCE = CalmEvidence.VALIDITY.dividedBy(3);
+
     /** A vantage that has answered no poll for this long counts as unreachable. */
     private static final Duration UNHEARD = Duration.ofSeconds(3);
 
@@ -39,6 +43,20 @@ public final class EvidenceFeed {
     private final Map<String, Long> toldAt = new HashMap<>();
     private final LongSupplier nanos;
     private long news;
+    private Activity activity = Activity.DISTURBED;
+
+    /** Whether the evidence was calm when it last changed. */
+    private boolean calm;
+
+    /** What the decider found in its last round. */
+    public enum Activity {
+        /** The primary is not known to be healthy, or the cluster needs prompt evidence anyway. */
+        DISTURBED,
+        /** The primary is healthy, and an operation is requested or running. */
+        BUSY,
+        /** The primary is healthy, and there is only routine work. */
+        IDLE
+    }
 
     private record Answer(NodeState state, long nanos) {}
 
@@ -57,7 +75,7 @@ public final class EvidenceFeed {
      */
     public synchronized void add(NodeObserved seen) {
         if (isUnresponsive(seen.vantage()) && take(seen, nanos.getAsLong())) {
-            wake();
+            wakeUnlessIdle();
         }
     }
 
@@ -80,7 +98,24 @@ public final class EvidenceFeed {
         }
         toldAt.put(vantage, now);
         seen.forEach(s -> take(s, now));
-        wake();
+        wakeUnlessIdle();
+    }
+
+    private void wakeUnlessIdle() {
+        boolean wasIdle = isIdle();
+        calm = CalmEvidence.of(book.at(nanos.getAsLong())).isPresent();
+        if (!wasIdle || !calm) {
+            wake();
+        }
+    }
+
+    public synchronized void setActivity(Activity found) {
+        activity = found;
+    }
+
+    /** Returns whether the cluster has only routine work, and no sign of a failure. */
+    public synchronized boolean isIdle() {
+        return activity == Activity.IDLE && calm;
     }
 
     /** Records that a vantage's monitor has reported itself as overloaded. */
@@ -108,7 +143,7 @@ public final class EvidenceFeed {
      * all.
      */
     public synchronized boolean needsPoll(String vantage) {
-        return silentFor(vantage, SILENCE);
+        return silentFor(vantage, isIdle() ? IDLE_SILENCE : SILENCE);
     }
 
     /** Returns whether this vantage has not responded despite repeated polls. */
@@ -123,7 +158,10 @@ public final class EvidenceFeed {
 
     /** Returns the latest observations with their current ages. */
     public synchronized Evidence snapshot() {
-        return book.at(nanos.getAsLong());
+        Evidence evidence = book.at(nanos.getAsLong());
+        return activity == Activity.DISTURBED
+                ? evidence
+                : CalmEvidence.of(evidence).orElse(evidence);
     }
 
     /** Returns the state that each node reported in its last answer to a probe. */

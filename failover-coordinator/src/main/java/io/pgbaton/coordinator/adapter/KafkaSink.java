@@ -26,14 +26,14 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     private final BooleanSupplier wanted;
     private final Supplier<Topics.State> topics;
     private final Thread thread;
-    private boolean expected;
+    private final boolean named;
     private volatile Optional<String> trouble = Optional.empty();
 
     /**
      * Creates the sink and starts the periodic check of Kafka.
      *
-     * @param named whether Kafka's address is configured explicitly; if not, an outage is reported
-     *     only after Kafka has been reachable once
+     * @param named whether Kafka's address is configured explicitly; if not, Kafka is checked only
+     *     after it has accepted an event
      * @param wanted whether the check is currently needed
      * @param topics checks the topics, and creates or configures them if necessary; may take
      *     several seconds
@@ -44,7 +44,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
             BooleanSupplier wanted,
             Supplier<Topics.State> topics) {
         this.publisher = publisher;
-        this.expected = named;
+        this.named = named;
         this.wanted = wanted;
         this.topics = topics;
         this.thread = Thread.ofVirtual().name("kafka-watch").start(this::run);
@@ -52,17 +52,16 @@ public final class KafkaSink implements EventSink, AutoCloseable {
 
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            if (wanted.getAsBoolean()) {
-                look();
+            if (isExpected() && wanted.getAsBoolean()) {
+                trouble = alertText(topics.get());
             }
             LockSupport.parkNanos(AlertClock.toRealTime(EVERY).toNanos());
         }
     }
 
-    private void look() {
-        Topics.State state = topics.get();
-        expected |= state instanceof Topics.State.Checked;
-        trouble = expected ? alertText(state) : Optional.empty();
+    /** Returns whether this installation has a Kafka. */
+    public boolean isExpected() {
+        return named || publisher.published() > 0;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class ObservationPull implements AutoCloseable {
     private final MonitorDirectory directory;
     private final BooleanSupplier deciding;
     private final Predicate<String> wanted;
+    private final Function<String, MonitorClient.Poller> poller;
     private final Sink sink;
     private final MonitorClient client;
     private final Map<String, Long> notBefore = new ConcurrentHashMap<>();
@@ -64,6 +66,7 @@ public final class ObservationPull implements AutoCloseable {
      * @param client the HTTP client, which this object does not close
      * @param deciding whether this coordinator is the decider of any cluster
      * @param wanted whether a vantage should be polled now
+     * @param poller describes this coordinator to the monitor of a vantage
      * @param sink receives each response
      */
     public ObservationPull(
@@ -71,7 +74,9 @@ public final class ObservationPull implements AutoCloseable {
             MonitorClient client,
             BooleanSupplier deciding,
             Predicate<String> wanted,
+            Function<String, MonitorClient.Poller> poller,
             Sink sink) {
+        this.poller = poller;
         this.directory = directory;
         this.deciding = deciding;
         this.client = client;
@@ -104,7 +109,7 @@ public final class ObservationPull implements AutoCloseable {
             return;
         }
         notBefore.put(monitor.address(), asked + TIMEOUT.plus(AFTER_FAILURE).toNanos());
-        client.fetch(monitor.address(), TIMEOUT)
+        client.fetch(monitor.address(), TIMEOUT, poller.apply(monitor.vantage()))
                 .whenComplete(
                         (answer, failure) -> {
                             directory.logRejection(monitor, failure);

@@ -6,11 +6,14 @@ import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.connect.retry.Backoff;
+import io.pgbaton.coordinator.domain.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,14 +30,23 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
+    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+    private static final Duration LAST_RETRY = Duration.ofSeconds(8);
+
     private final NodeDialer dialer;
+    private final Timers since;
+    private final Map<Kept, Backoff> retries = new ConcurrentHashMap<>();
     private final Map<Kept, Session> idle = new ConcurrentHashMap<>();
     private final Set<Kept> opening = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     private record Kept(NodeAddress address, Login login) {}
 
-    public WarmDialer(NodeDialer dialer) {
+    /**
+     * @param nanos a monotonic clock
+     */
+    public WarmDialer(NodeDialer dialer, LongSupplier nanos) {
+        this.since = new Timers(nanos);
         this.dialer = dialer;
     }
 
@@ -53,7 +65,10 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
     void warm(NodeAddress address, Login login) {
         Kept kept = new Kept(address, login);
         Session known = idle.get(kept);
-        if (closed || (known != null && known.isOpen()) || !opening.add(kept)) {
+        if (closed
+                || (known != null && known.isOpen())
+                || !since.isDue(kept)
+                || !opening.add(kept)) {
             return;
         }
         Thread.ofVirtual().name("warm-" + address.node()).start(() -> open(kept));
@@ -62,6 +77,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
     private void open(Kept kept) {
         try {
             Session session = dialer.connect(kept.address(), kept.login(), PATIENCE);
+            retries.remove(kept);
             Session other = idle.put(kept, session);
             if (other != null) {
                 other.abort();
@@ -70,7 +86,14 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
                 drop(kept);
             }
         } catch (NodeException e) {
-            // Ignored: the connection is retried when it is needed, and a failure is reported then.
+            // A failure is reported when the connection is needed. A server that is down is tried
+            // again at once, because that is how a restarted one gets identified.
+            if (e.kind() == NodeException.Kind.SILENT) {
+                since.postpone(
+                        kept,
+                        retries.computeIfAbsent(kept, _ -> new Backoff(FIRST_RETRY, LAST_RETRY))
+                                .next());
+            }
         } finally {
             opening.remove(kept);
         }

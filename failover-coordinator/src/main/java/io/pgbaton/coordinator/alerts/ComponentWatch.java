@@ -72,7 +72,7 @@ final class ComponentWatch {
     private void read() {
         recordEtcdMembers(decider.store().members());
         try {
-            register(decider.store());
+            register(decider.cached().get());
         } catch (StoreUnavailable e) {
             LOG.debugf("cannot read the registered services from etcd cause=%s", e.getMessage());
         }

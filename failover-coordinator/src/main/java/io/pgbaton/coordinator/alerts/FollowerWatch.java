@@ -29,7 +29,7 @@ public final class FollowerWatch {
         this.context = context;
         this.parts = new ComponentWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
-        this.pools = new MisroutedPoolAlert(decider.store(), context, nanos);
+        this.pools = new MisroutedPoolAlert(decider.cached(), context, nanos);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 

@@ -12,6 +12,7 @@ import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +36,15 @@ public final class MisroutedPoolAlert {
 
     private static final Duration AGAIN = Duration.ofSeconds(5);
 
-    private final Store store;
+    private final Supplier<Store> store;
     private final RecoveryContext context;
     private final Timers since;
 
     /**
+     * @param store returns the view of etcd to read from
      * @param nanos a monotonic clock
      */
-    public MisroutedPoolAlert(Store store, RecoveryContext context, LongSupplier nanos) {
+    public MisroutedPoolAlert(Supplier<Store> store, RecoveryContext context, LongSupplier nanos) {
         this.store = store;
         this.context = context;
         this.since = new Timers(nanos);
@@ -63,7 +65,8 @@ public final class MisroutedPoolAlert {
 
     private void check(String pool, Topology topology) {
         AppliedPool applied =
-                store.get(Key.pool(context.spec().name(), pool))
+                store.get()
+                        .get(Key.pool(context.spec().name(), pool))
                         .map(found -> found.value())
                         .orElse(null);
         Alert alert = new Alert(context, pool, ALERT, Alert.PAGE);
@@ -95,7 +98,7 @@ public final class MisroutedPoolAlert {
                 context.spec().pools().stream()
                         .map(ClusterSpec.Pool::name)
                         .collect(Collectors.toSet());
-        store.list(prefix).entries().stream()
+        store.get().list(prefix).entries().stream()
                 .map(entry -> entry.path().substring(prefix.length()))
                 .filter(pool -> !declared.contains(pool))
                 .forEach(pool -> new Alert(context, pool, ALERT, Alert.PAGE).clear());

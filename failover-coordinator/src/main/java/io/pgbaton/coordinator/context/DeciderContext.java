@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The dependencies of one cluster's decider that outlast a term. Those for one term and one version
  * of the cluster file are in a {@link RecoveryContext}.
  *
+ * @param cached returns a view of etcd for periodic reads; no decision may depend on it
  * @param fleet the limit on automatic failovers across all clusters
  * @param leaderAway moves etcd's leader off the given host; best effort
  * @param pods the nodes' Kubernetes pods, or null if the nodes are not pods
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record DeciderContext(
         String cluster,
         Store store,
+        Supplier<Store> cached,
         Supplier<Optional<ClusterView>> views,
         EvidenceFeed evidence,
         PoolFeed pools,
@@ -40,7 +42,7 @@ public record DeciderContext(
         Consumer<String> leaderAway,
         @Nullable NodePods pods) {
 
-    /** Creates a context for nodes that are not Kubernetes pods. */
+    /** Creates a context without a cache, for nodes that are not Kubernetes pods. */
     public DeciderContext(
             String cluster,
             Store store,
@@ -56,6 +58,7 @@ public record DeciderContext(
         this(
                 cluster,
                 store,
+                () -> store,
                 views,
                 evidence,
                 pools,
@@ -73,6 +76,7 @@ public record DeciderContext(
         return new DeciderContext(
                 cluster,
                 store,
+                cached,
                 views,
                 evidence,
                 pools,

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.decider;
 
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
@@ -8,6 +9,8 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.connect.retry.Backoff;
+import io.pgbaton.coordinator.adapter.EvidenceFeed.Activity;
 import io.pgbaton.coordinator.adapter.WarmDialer;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
@@ -41,6 +44,7 @@ final class Term implements Runnable {
     private static final Logger LOG = Logger.getLogger(Term.class);
     private static final Duration TICK = Duration.ofMillis(50);
     private static final Duration CALM_TICK = Duration.ofMillis(250);
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
 
     /** How long a new term waits for the monitors' observations before its first verdict. */
     private static final Duration FIRST_SIGHT = Duration.ofMillis(200);
@@ -57,6 +61,7 @@ final class Term implements Runnable {
     private final IdentityWatch identities;
     private final RouteWatch routes;
     private final Migrations migrations;
+    private final Backoff adoptions = new Backoff(RETRY, Duration.ofSeconds(3));
     private volatile boolean ended;
 
     private @Nullable Engine engine;
@@ -72,7 +77,7 @@ final class Term implements Runnable {
         this.decider = given.withDialer(identities.dialer());
         this.lease = lease;
         this.guard = new LeaseGuard(lease, decider.timing().margin());
-        this.warm = new WarmDialer(decider.dialer());
+        this.warm = new WarmDialer(decider.dialer(), System::nanoTime);
         this.alerts =
                 new AlertBoard(
                         decider.store(), decider.cluster(), fence, decider.events()::publish);
@@ -104,6 +109,7 @@ final class Term implements Runnable {
             }
             // Whatever ended the term, release the lease so that another decider is elected
             // immediately.
+            decider.evidence().setActivity(Activity.DISTURBED);
             closeEngine();
             migrations.close();
             identities.close();
@@ -124,8 +130,12 @@ final class Term implements Runnable {
                     book.load();
                     loaded = true;
                 }
-                round();
-                news = decider.evidence().await(news, calm ? CALM_TICK : TICK);
+                try {
+                    round();
+                } finally {
+                    decider.evidence().setActivity(activity());
+                }
+                news = decider.evidence().await(news, tick());
             } catch (StepGuard.LeadershipLost e) {
                 LOG.infof(
                         "step aborted, leadership may be lost cluster=%s cause=%s",
@@ -147,6 +157,34 @@ final class Term implements Runnable {
                 pause();
             }
         }
+    }
+
+    private Duration tick() {
+        if (!calm) {
+            return TICK;
+        }
+        return decider.evidence().isIdle() ? IDLE_TICK : CALM_TICK;
+    }
+
+    /**
+     * Two kinds of cluster always need prompt evidence. A site can change its role at the other
+     * site's request, and with n = 0 the primary's last WAL position decides about a failover.
+     */
+    private Activity activity() {
+        ClusterView view = decider.view().orElse(null);
+        if (!calm
+                || view == null
+                || view.spec() == null
+                || view.spec().sites() != null
+                || book.topology().filter(Term::isSynchronous).isEmpty()) {
+            return Activity.DISTURBED;
+        }
+        boolean migrating = book.migration().current().filter(one -> !one.finished()).isPresent();
+        return migrating || view.hasOpenRequest() ? Activity.BUSY : Activity.IDLE;
+    }
+
+    private static boolean isSynchronous(Topology topology) {
+        return topology.rules().stream().allMatch(QuorumRule::synchronous);
     }
 
     private static void pause() {
@@ -182,6 +220,9 @@ final class Term implements Runnable {
         if (topology.isEmpty()) {
             if (due()) {
                 now.adopt();
+                if (book.topology().isEmpty() && book.openJournal().isEmpty()) {
+                    retryAt = System.nanoTime() + adoptions.next().toNanos();
+                }
             }
             return;
         }
@@ -220,6 +261,7 @@ final class Term implements Runnable {
         Engine current = engine;
         if (current == null || !current.spec().equals(spec)) {
             closeEngine();
+            adoptions.reset();
             book.restrictEpochsToSite(spec);
             RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
             current =

@@ -10,8 +10,9 @@ import java.util.Optional;
  *
  * @param age the time since the probe ended, by this coordinator's monotonic clock, including the
  *     time in transit
+ * @param validity the maximum age
  */
-public record AgedObservation(NodeObserved seen, Duration age) {
+public record AgedObservation(NodeObserved seen, Duration age, Duration validity) {
 
     /**
      * The maximum age of an observation. An older one proves neither that a node is alive nor that
@@ -22,8 +23,12 @@ public record AgedObservation(NodeObserved seen, Duration age) {
     /** An answer that takes longer than this is slow. Equals the monitors' default timeout. */
     public static final Duration SLOW = Duration.ofMillis(400);
 
+    public AgedObservation(NodeObserved seen, Duration age) {
+        this(seen, age, FRESH);
+    }
+
     public boolean fresh() {
-        return age.compareTo(FRESH) <= 0;
+        return age.compareTo(validity) <= 0;
     }
 
     /** Returns whether the node answered the probe and reported its state. */
@@ -65,7 +70,8 @@ public record AgedObservation(NodeObserved seen, Duration age) {
         Duration after = ago.minus(age);
         return after.isNegative()
                 ? Optional.empty()
-                : Optional.of(new AgedObservation(seen.withinLast(after.toMillis()), age));
+                : Optional.of(
+                        new AgedObservation(seen.withinLast(after.toMillis()), age, validity));
     }
 
     /** Returns whether the probe was refused or got no response. */

@@ -13,6 +13,9 @@ public final class DisturbanceWait {
     /** The longest wait of one request, from its first disturbance. */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
+    /** The reason for refusing a request that {@linkplain #wasOvertaken was overtaken}. */
+    public static final String OVERTAKEN = "a failover took place while the request was waiting";
+
     private final Timers since;
     private String request = "";
     private Epoch epoch = Epoch.NONE;

@@ -39,6 +39,9 @@ public record SiteChecks(
      */
     private static final long MOST_BEHIND = 16L << 20;
 
+    /** The checks that only an operator can make pass. */
+    private static final Set<String> LASTING = Set.of("hold", "files", "restart");
+
     public SiteChecks {
         pools = Map.copyOf(pools);
     }
@@ -153,6 +156,13 @@ public record SiteChecks(
                                                 node + ": " + what)));
         sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
+    }
+
+    /** Returns whether some checks have failed, all of which may pass without anyone's help. */
+    public static boolean mayPassSoon(List<Check> checks) {
+        List<String> failed =
+                checks.stream().filter(check -> !check.passed()).map(Check::name).toList();
+        return !failed.isEmpty() && failed.stream().noneMatch(LASTING::contains);
     }
 
     private Optional<String> objection(ClusterSpec.Node node, SiteNodeState primary) {

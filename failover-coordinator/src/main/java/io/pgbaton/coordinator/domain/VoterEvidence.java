@@ -117,7 +117,7 @@ record VoterEvidence(
         return receiver != null && receiver.status().equals(NodeState.HIDDEN);
     }
 
-    private static boolean hears(NodeState.Receiver receiver) {
+    static boolean hears(NodeState.Receiver receiver) {
         return receiver.status().equals("streaming")
                 && receiver.lastMessageAgeMillis() != null
                 && receiver.lastMessageAgeMillis() <= HEARD.toMillis();

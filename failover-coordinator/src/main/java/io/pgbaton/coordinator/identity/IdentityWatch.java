@@ -12,9 +12,9 @@ import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
+import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.retry.LoginLimit;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
@@ -23,7 +23,9 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.identity.Identification;
 import io.pgbaton.operations.identity.IdentityResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -43,10 +45,12 @@ public final class IdentityWatch implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The interval of routine checks. They detect a host name that now resolves to another address
-     * while all open sessions still work.
+     * The interval of routine checks. They detect an address that now leads to another server while
+     * all open sessions still work. A host name that resolves differently is checked at once.
      */
-    private static final Duration ROUTINE = Duration.ofSeconds(10);
+    private static final Duration ROUTINE = Duration.ofMinutes(1);
+
+    private static final Duration WHILE_DOWN = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
@@ -65,12 +69,13 @@ public final class IdentityWatch implements AutoCloseable {
     private final BackgroundTasks chores = new BackgroundTasks();
 
     /**
-     * The declared address and recorded identity that the latest check of each node used. A node
+     * The addresses and the recorded identity that the latest check of each node used. A node
      * without an entry is due for a check.
      */
     private final Map<String, Basis> checked = new ConcurrentHashMap<>();
 
-    private record Basis(NodeAddress declared, @Nullable NodeIdentity identity) {}
+    private record Basis(
+            NodeAddress declared, Set<String> resolved, @Nullable NodeIdentity identity) {}
 
     /**
      * Creates the watch for one term of a decider.
@@ -126,7 +131,12 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     private static Basis basis(KnownServers known, ClusterSpec.Node node) {
-        return new Basis(node.address(), known.identities().nodes().get(node.name()));
+        List<String> resolved =
+                ServerAddress.isIpLiteral(node.host())
+                        ? List.of()
+                        : HostResolver.shared().cachedAddresses(node.host());
+        return new Basis(
+                node.address(), Set.copyOf(resolved), known.identities().nodes().get(node.name()));
     }
 
     /** Checks the identity of the server at one node's declared address, on the calling thread. */
@@ -179,7 +189,7 @@ public final class IdentityWatch implements AutoCloseable {
                                             name));
             case IdentityResult.Unreachable _ -> {
                 // Other alerts report a node that is down.
-                since.postpone(name, ROUTINE);
+                since.postpone(name, WHILE_DOWN);
                 resolve(alert);
             }
         }

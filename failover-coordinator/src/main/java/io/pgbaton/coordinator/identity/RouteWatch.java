@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 public final class RouteWatch implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(RouteWatch.class);
     private static final Duration ROUTINE = Duration.ofSeconds(30);
+
+    /** The interval between tests of an unchanged route, each of which logs in to both nodes. */
+    private static final Duration RETEST = Duration.ofMinutes(5);
+
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
 
@@ -48,6 +52,8 @@ public final class RouteWatch implements AutoCloseable {
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     private record Pair(String source, String target) {}
+
+    private record Test(Pair pair, String route) {}
 
     /** The inputs on which a route depends. The route is tested again when one of them changes. */
     private record Basis(
@@ -153,8 +159,15 @@ public final class RouteWatch implements AutoCloseable {
         RouteChoice choice =
                 new RouteChoice(
                         basis.target(), new RouteProbe(dialer, spec, pair.source(), pair.target()));
-        if (current != null && basis.equals(confirmed.get(pair)) && choice.reaches(current)) {
-            return current;
+        if (current != null && basis.equals(confirmed.get(pair))) {
+            Test test = new Test(pair, current);
+            if (!since.isDue(test)) {
+                return current;
+            }
+            if (choice.reaches(current)) {
+                since.postpone(test, RETEST);
+                return current;
+            }
         }
         boolean byName = HostResolver.shared().resolves(basis.host());
         String route = choice.choose(current, basis.resolved().stream().sorted().toList(), byName);

@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.kubernetes;
 
+import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.Map;
@@ -36,6 +38,7 @@ public final class PodDirectory implements AutoCloseable {
 
     /** Returns the directory for pods in the coordinator's own namespace. */
     public static PodDirectory inOwnNamespace(KubernetesClient client) {
+        warmUp(client);
         return new PodDirectory(null, new KubernetesPods(client, client.getNamespace(), Map.of()));
     }
 
@@ -44,7 +47,17 @@ public final class PodDirectory implements AutoCloseable {
      * not from a label, because anyone can label a pod.
      */
     public static PodDirectory ofOperator(KubernetesClient client) {
+        warmUp(client);
         return new PodDirectory(client, null);
+    }
+
+    /**
+     * Builds the JSON parsers for pods and Services. The first response would otherwise do that on
+     * the event loop, and block all connections to the nodes for seconds.
+     */
+    private static void warmUp(KubernetesClient client) {
+        client.getKubernetesSerialization().unmarshal("{}", PodList.class);
+        client.getKubernetesSerialization().unmarshal("{}", Service.class);
     }
 
     /** Returns a cluster's pods, or null if its nodes are not pods. */

@@ -3,7 +3,7 @@ package io.pgbaton.coordinator.maintenance;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.connect.retry.LoginLimit;
+import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.Evidence;
@@ -39,7 +39,8 @@ public final class ClusterMaintenance implements AutoCloseable {
                 new ParameterMaintenance(
                         context.withDialer(LoginLimit.shared().limiting(decider.dialer())),
                         book,
-                        tasks);
+                        tasks,
+                        decider.views());
     }
 
     /**

@@ -101,7 +101,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.grants = new GrantsAlert(context);
         this.archive = new ArchiveGrant(context);
         this.scheduler = new SchedulerWatch(decider.store(), context, System::nanoTime);
-        this.pools = new MisroutedPoolAlert(decider.store(), context, System::nanoTime);
+        this.pools = new MisroutedPoolAlert(decider.cached(), context, System::nanoTime);
         this.readiness = readiness;
         this.duplicates = new DuplicateStandbys(context, AlertClock.of(System::nanoTime));
     }

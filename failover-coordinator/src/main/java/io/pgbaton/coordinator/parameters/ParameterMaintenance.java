@@ -4,8 +4,11 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.BackgroundTasks;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -13,14 +16,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Runs a {@link ParameterSync} at intervals outside the decider's thread, and publishes its report.
- * A cluster that declares no parameters costs no connection.
+ * The interval grows while neither the cluster nor the report changes. A cluster that declares no
+ * parameters costs no connection.
  */
 public final class ParameterMaintenance {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration SHORTEST = Duration.ofSeconds(5);
+    private static final Duration LONGEST = Duration.ofSeconds(45);
 
     private final RecoveryContext context;
     private final JournalStore book;
@@ -28,7 +34,20 @@ public final class ParameterMaintenance {
     private final AtomicReference<Optional<ParameterReport>> finished =
             new AtomicReference<>(Optional.empty());
 
-    public ParameterMaintenance(RecoveryContext context, JournalStore book, BackgroundTasks tasks) {
+    private final Supplier<Optional<ClusterView>> views;
+    private final Backoff pauses = new Backoff(SHORTEST, LONGEST);
+    private final Timers since = new Timers(System::nanoTime);
+    private volatile Pass last = new Pass(-1, Optional.empty());
+
+    /** The result of a pass, with the revision of the cluster's state when it began. */
+    private record Pass(long revision, Optional<ParameterReport> report) {}
+
+    public ParameterMaintenance(
+            RecoveryContext context,
+            JournalStore book,
+            BackgroundTasks tasks,
+            Supplier<Optional<ClusterView>> views) {
+        this.views = views;
         this.context = context;
         this.book = book;
         this.tasks = tasks;
@@ -43,6 +62,10 @@ public final class ParameterMaintenance {
         if (context.spec().parameters().isEmpty() && book.notices().parameters().isEmpty()) {
             return;
         }
+        long revision = views.get().map(ClusterView::revision).orElse(0L);
+        if (revision == last.revision() && !since.isDue(this)) {
+            return;
+        }
         boolean onHold =
                 book.requests()
                         .holdInForce(context.clock().instant())
@@ -52,8 +75,17 @@ public final class ParameterMaintenance {
         NodeAccess access = context.access(promise).whileWanted(tasks::shouldContinue);
         tasks.runInBackground(
                 "parameters",
-                INTERVAL,
-                () -> finished.set(new ParameterSync(access, onHold).run()));
+                SHORTEST,
+                () -> record(new Pass(revision, new ParameterSync(access, onHold).run())));
+    }
+
+    private void record(Pass pass) {
+        if (!pass.equals(last) || pass.report().isEmpty()) {
+            pauses.reset();
+        }
+        since.postpone(this, pauses.next());
+        last = pass;
+        finished.set(pass.report());
     }
 
     private void publish(ParameterReport report) {

@@ -113,11 +113,11 @@ public final class PatroniEngine implements Engine {
                 new PatroniMaintenance(
                         context,
                         book,
-                        new MisroutedPoolAlert(decider.store(), context, nanos),
+                        new MisroutedPoolAlert(decider.cached(), context, nanos),
                         new PatroniReadiness(context, api, nanos),
                         nanos);
         this.recovery = new PatroniRecovery(context, book, patroni, proof);
-        this.switchovers = new PatroniSwitchovers(decider, context, book, api, declared);
+        this.switchovers = new PatroniSwitchovers(decider, context, book, api, declared, nanos);
         this.unproven = new UnprovenLeaderAlert(context, nanos);
     }
 

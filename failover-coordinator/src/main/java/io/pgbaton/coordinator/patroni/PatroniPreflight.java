@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public record PatroniPreflight(
         Judgement judgement,
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
+
+    private static final Set<String> LASTING = Set.of("hold", "patroni");
 
     /**
      * Runs the checks and returns their report.
@@ -66,6 +69,17 @@ public record PatroniPreflight(
                         to.map(member -> member + " is streaming").orElseGet(() -> told(against))));
         spec.pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return new SwitchoverReport(primary, to.orElse(null), checks);
+    }
+
+    /**
+     * Returns whether a report has failed checks, all of which may pass without anyone's help.
+     *
+     * @param wanted the requested member, or null for any
+     */
+    boolean mayPassSoon(SwitchoverReport report, @Nullable String wanted) {
+        return !report.failedChecks().isEmpty()
+                && report.failedChecks().stream().map(Check::name).noneMatch(LASTING::contains)
+                && (wanted == null || others().contains(wanted));
     }
 
     private List<String> others() {

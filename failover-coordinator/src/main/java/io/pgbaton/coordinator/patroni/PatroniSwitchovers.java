@@ -8,6 +8,7 @@ import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.journal.JournalStore;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -47,6 +49,7 @@ final class PatroniSwitchovers {
     private final Patroni declared;
     private final PoolPauses pauses;
     private final SwitchoverAnswers answers;
+    private final DisturbanceWait disturbance;
     private CompletableFuture<PatroniApi.Answer> asked =
             CompletableFuture.completedFuture(new PatroniApi.Answer.Taken());
 
@@ -55,7 +58,9 @@ final class PatroniSwitchovers {
             RecoveryContext context,
             JournalStore book,
             PatroniApi api,
-            Patroni declared) {
+            Patroni declared,
+            LongSupplier nanos) {
+        this.disturbance = new DisturbanceWait(nanos);
         this.decider = decider;
         this.context = context;
         this.book = book;
@@ -93,6 +98,8 @@ final class PatroniSwitchovers {
                     topology.epoch(),
                     "the request expired before a coordinator started it",
                     null);
+        } else if (disturbance.wasOvertaken(wanted.id(), topology.epoch())) {
+            answers.refuse(wanted, topology.epoch(), DisturbanceWait.OVERTAKEN, null);
         } else if (wanted.due(now())) {
             check(wanted, topology, patroni, judgement, evidence);
         }
@@ -105,17 +112,21 @@ final class PatroniSwitchovers {
             Judgement judgement,
             Evidence evidence) {
         Hold hold = book.requests().holdInForce(now()).orElse(null);
-        SwitchoverReport report =
+        PatroniPreflight preflight =
                 new PatroniPreflight(
-                                context.spec(),
-                                topology.primary(),
-                                patroni,
-                                evidence,
-                                judgement,
-                                hold,
-                                decider.pools().reachabilityByPool())
-                        .report(request.to());
-        PatroniDrain drain = new PatroniDrain(decider, context, request);
+                        context.spec(),
+                        topology.primary(),
+                        patroni,
+                        evidence,
+                        judgement,
+                        hold,
+                        decider.pools().reachabilityByPool());
+        SwitchoverReport report = preflight.report(request.to());
+        if (preflight.mayPassSoon(report, request.to())
+                && disturbance.shouldWait(request.id(), topology.epoch())) {
+            return;
+        }
+        PatroniDrain drain = new PatroniDrain(decider, context.pacedFor(evidence), request);
         report = drain.withDrainOptions(report);
         if (!answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
             begin(request, report, patroni, drain);

@@ -3,10 +3,10 @@ package io.pgbaton.coordinator.readiness;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.retry.Backoff;
-import io.pgbaton.connect.retry.LoginLimit;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -38,12 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadinessWatch {
 
-    /**
-     * The interval between checks. Two checks and their run time must fit into the minute within
-     * which an alert is due.
-     */
-    private static final Duration EVERY = Duration.ofSeconds(30);
+    /** The interval between checks, each of which logs in to every node six times. */
+    private static final Duration EVERY = Duration.ofMinutes(2);
 
+    private static final Duration WHILE_UNWELL = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -62,7 +60,7 @@ public final class ReadinessWatch {
     private final CrossChecks across;
     private final Alert alert;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
-    private final Backoff confirmations = new Backoff(SOON, EVERY);
+    private final Backoff confirmations = new Backoff(SOON, WHILE_UNWELL);
     private volatile Found last;
 
     /** Whether a new check has been requested ahead of schedule. */
@@ -204,14 +202,21 @@ public final class ReadinessWatch {
                         .and(across.findDifferences(answering, primary, awaited));
         Readiness before = last.readiness();
         tell(before, found);
-        last = new Found(found, logins, began, interval(before, found));
+        last =
+                new Found(
+                        found,
+                        logins,
+                        began,
+                        interval(before, found, answering.size() == spec.nodes().size()));
         wanted = false;
     }
 
     /**
-     * Returns the time until the next check. A problem that lasts is checked at the usual interval.
+     * Returns the time until the next check, which grows while a problem lasts.
+     *
+     * @param complete whether all nodes have responded
      */
-    private Duration interval(Readiness before, Readiness found) {
+    private Duration interval(Readiness before, Readiness found, boolean complete) {
         if (!found.defects().isEmpty()) {
             return confirmations.next();
         }
@@ -219,7 +224,7 @@ public final class ReadinessWatch {
             return SOON;
         }
         confirmations.reset();
-        return EVERY;
+        return complete ? EVERY : WHILE_UNWELL;
     }
 
     private void tell(Readiness before, Readiness found) {

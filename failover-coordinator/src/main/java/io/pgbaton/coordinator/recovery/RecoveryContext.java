@@ -8,6 +8,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.events.RecoveryAborted;
 import io.pgbaton.events.RecoveryAdvanced;
@@ -68,8 +69,9 @@ public record RecoveryContext(
         return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
     }
 
-    /** Returns a copy of this context with other timeouts. */
-    public RecoveryContext withTiming(Timing other) {
+    /** Returns this context with the time limits of a planned operation at the observed latency. */
+    public RecoveryContext pacedFor(Evidence evidence) {
+        Timing other = timing.forLatency(evidence.slowestLatency());
         return new RecoveryContext(spec, dialer, guard, other, events, clock, restart, routes);
     }
 

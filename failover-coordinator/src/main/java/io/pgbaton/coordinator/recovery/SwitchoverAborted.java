@@ -14,7 +14,7 @@ public final class SwitchoverAborted extends Exception {
     }
 
     /** Creates an exception for a node that has failed a step. */
-    SwitchoverAborted(NodeException cause) {
+    public SwitchoverAborted(NodeException cause) {
         super(String.valueOf(cause.getMessage()), cause, false, false);
     }
 }

@@ -103,11 +103,7 @@ final class Switchovers {
             return Optional.empty();
         }
         if (disturbance.wasOvertaken(request.get().id(), topology.epoch())) {
-            answers.refuse(
-                    request.get(),
-                    topology.epoch(),
-                    "a failover took place while the request was waiting",
-                    null);
+            answers.refuse(request.get(), topology.epoch(), DisturbanceWait.OVERTAKEN, null);
             return Optional.empty();
         }
         try {
@@ -222,8 +218,7 @@ final class Switchovers {
         if (answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
             return Optional.empty();
         }
-        RecoveryContext paced =
-                context.withTiming(context.timing().forLatency(evidence.slowestLatency()));
+        RecoveryContext paced = context.pacedFor(evidence);
         try {
             Optional<TransactionDrain> drain =
                     plan == null

@@ -8,8 +8,10 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Judge;
 import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.SiteChecks;
 import io.pgbaton.coordinator.domain.SiteNodeState;
 import io.pgbaton.coordinator.domain.SiteSnapshot;
 import io.pgbaton.coordinator.domain.Timers;
@@ -53,6 +55,7 @@ final class ActiveSiteHandover {
     private final SiteContext site;
     private final OwnRestarts restarts;
     private final Timers since = new Timers(System::nanoTime);
+    private final DisturbanceWait disturbance = new DisturbanceWait(System::nanoTime);
 
     /** The ID of the last request that was answered in this term of the decider. */
     private String answered = "";
@@ -91,6 +94,15 @@ final class ActiveSiteHandover {
                         .filter(answer -> answer.id().equals(request.id()))
                         .isEmpty()) {
             List<SwitchoverReport.Check> checks = checks(request, topology, sight);
+            if (disturbance.wasOvertaken(request.id(), topology.epoch())) {
+                checks =
+                        List.of(
+                                new SwitchoverReport.Check(
+                                        "primary", false, DisturbanceWait.OVERTAKEN));
+            } else if (SiteChecks.mayPassSoon(checks)
+                    && disturbance.shouldWait(request.id(), topology.epoch())) {
+                return;
+            }
             answered = request.id();
             agreed = !request.dryRun() && checks.stream().allMatch(SwitchoverReport.Check::passed);
             since.postpone(this, ANSWER_HOLDS);
@@ -156,7 +168,10 @@ final class ActiveSiteHandover {
         }
         LOG.infof("handing over to site=%s author=%s", site.sites().other(), request.author());
         try {
-            new Handover(site.recovery(), site.book(), site.pauses())
+            new Handover(
+                            site.recovery().pacedFor(site.decider().evidence().snapshot()),
+                            site.book(),
+                            site.pauses())
                     .begin(topology, site.sites().other(), request.author());
         } catch (SwitchoverAborted e) {
             writeAnswer(

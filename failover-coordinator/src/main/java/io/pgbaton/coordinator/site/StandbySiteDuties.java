@@ -53,7 +53,8 @@ final class StandbySiteDuties {
                 new ParameterMaintenance(
                         site.recovery().withDialer(site.decider().dialer()),
                         site.book(),
-                        site.chores());
+                        site.chores(),
+                        site.decider().views());
         this.parts = watch(site);
     }
 

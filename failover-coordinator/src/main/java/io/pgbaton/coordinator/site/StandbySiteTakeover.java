@@ -9,6 +9,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.SiteChecks;
 import io.pgbaton.coordinator.domain.SiteNodeState;
 import io.pgbaton.coordinator.domain.SiteSnapshot;
@@ -40,10 +41,11 @@ final class StandbySiteTakeover {
     private static final Logger LOG = Logger.getLogger(StandbySiteTakeover.class);
 
     /**
-     * How long to wait for the other site to answer a request. This is shorter than the time that
-     * the command waits for the switchover to start.
+     * How long to wait for the other site to answer a request, including both sites' waits for a
+     * disturbance. This is shorter than the time that the command waits for the switchover to
+     * start.
      */
-    private static final Duration ANSWER = Duration.ofSeconds(12);
+    private static final Duration ANSWER = DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
 
     /** How long to wait for the baton while clients are paused. */
     private static final Duration BATON = Duration.ofSeconds(8);
@@ -60,7 +62,11 @@ final class StandbySiteTakeover {
     private final ReadinessWatch readiness;
     private final Function<Topology, List<Finding>> parts;
     private final Timers since = new Timers(System::nanoTime);
+    private final DisturbanceWait disturbance = new DisturbanceWait(System::nanoTime);
     private String asked = "";
+
+    /** This site's checks at the time of the last request to the other site. */
+    private List<SwitchoverReport.Check> askedWith = List.of();
 
     StandbySiteTakeover(
             SiteContext site, ReadinessWatch readiness, Function<Topology, List<Finding>> parts) {
@@ -134,6 +140,17 @@ final class StandbySiteTakeover {
                 new ArrayList<>(
                         site.checks(sight, followed)
                                 .forStandbySite(readiness.lastResult(), parts.apply(followed)));
+        boolean sent = asked.equals(order.id());
+        if (sent && !askedWith.stream().allMatch(SwitchoverReport.Check::passed)) {
+            // The other site was asked for a dry run only, and would not hand over.
+            checks = new ArrayList<>(askedWith);
+        }
+        if (!sent
+                && !late
+                && SiteChecks.mayPassSoon(checks)
+                && disturbance.shouldWait(order.id(), followed.epoch())) {
+            return;
+        }
         boolean dryRun =
                 order.dryRun() || !checks.stream().allMatch(SwitchoverReport.Check::passed);
         if (sight.of(followed.primary()).filter(SiteNodeState::acceptsWrites).isEmpty()) {
@@ -141,9 +158,10 @@ final class StandbySiteTakeover {
             return;
         }
         try {
-            if (!asked.equals(order.id())) {
+            if (!sent) {
                 site.looks().write(followed.primary(), request(order, dryRun, false));
                 asked = order.id();
+                askedWith = List.copyOf(checks);
             }
             Optional<SiteNote.Answer> answer = answer(order, followed, sight);
             if (answer.isEmpty() && !late) {

@@ -12,6 +12,7 @@ import io.pgbaton.cluster.spec.InactiveSideFile;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.DeciderContext;
+import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
@@ -78,6 +79,10 @@ public final class MajorUpgrades {
     private final InactiveSideWatch watch;
     private final InactiveSideNodes nodes;
     private @Nullable Work work;
+    private final DisturbanceWait disturbance;
+
+    /** The number of requests to switch sides that have ended in this term. */
+    private int switches;
 
     /**
      * The ID of the upgrade whose slots and other objects have been removed from the active side. A
@@ -129,6 +134,7 @@ public final class MajorUpgrades {
         this.book = book;
         this.pauses = pauses;
         this.since = new Timers(nanos);
+        this.disturbance = new DisturbanceWait(nanos);
         this.watch = new InactiveSideWatch(decider, context, since);
         this.nodes =
                 new InactiveSideNodes(
@@ -184,7 +190,7 @@ public final class MajorUpgrades {
                     startTask(order, "compare", () -> compareRows(seen, other));
                     return Optional.empty();
                 }
-                return exchange(syncClusterFile(order));
+                return exchange(syncClusterFile(order), topology);
             }
             case FOLLOWING -> startTask(order, "watch", () -> checkReplication(seen, other));
             case LOST, REMOVING, OVER -> {}
@@ -370,12 +376,14 @@ public final class MajorUpgrades {
                 .orElse(order);
     }
 
-    private Optional<Outcome> exchange(MajorUpgrade order) {
+    private Optional<Outcome> exchange(MajorUpgrade order, Topology topology) {
         ClusterSpec other = ClusterSpecReader.readStored(order.file());
+        RecoveryContext paced = context.pacedFor(decider.evidence().snapshot());
         try {
             Outcome outcome =
-                    new VersionSwitchover(context, other, book, pauses, decider.store())
+                    new VersionSwitchover(paced, other, book, pauses, decider.store())
                             .execute(order);
+            switches++;
             if (order().state() == State.ASKED) {
                 answer(
                         order().withState(
@@ -384,6 +392,13 @@ public final class MajorUpgrades {
             }
             return Optional.of(outcome);
         } catch (SwitchoverAborted e) {
+            if (book.openJournal().isEmpty()
+                    && e.getCause() instanceof NodeException cause
+                    && cause.kind() == NodeException.Kind.SILENT
+                    && disturbance.shouldWait(order.id() + switches, topology.epoch())) {
+                return Optional.empty();
+            }
+            switches++;
             answer(
                     order.withState(
                             State.FOLLOWING,

@@ -163,7 +163,9 @@ public final class VersionSwitchover {
                 return rollBack(journal, e);
             }
             return exchange(order, rule, back.confirm(), next);
-        } catch (NodeException | HigherPromiseException e) {
+        } catch (NodeException e) {
+            throw new SwitchoverAborted(e);
+        } catch (HigherPromiseException e) {
             throw new SwitchoverAborted(String.valueOf(e.getMessage()));
         }
     }

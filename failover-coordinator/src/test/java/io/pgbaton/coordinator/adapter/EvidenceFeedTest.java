@@ -3,8 +3,10 @@ package io.pgbaton.coordinator.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.events.NodeObserved;
+import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,5 +148,63 @@ class EvidenceFeedTest {
                 1.0,
                 null,
                 null);
+    }
+
+    @Test
+    void shouldPollAnIdleClusterLessOftenAndNotWakeItsDecider() throws InterruptedException {
+        // Given
+        reportPrimary(ProbeOutcome.ANSWERED);
+        feed.setActivity(EvidenceFeed.Activity.IDLE);
+        long news = feed.await(-1, Duration.ZERO);
+
+        // When
+        millis += 1000;
+        assertThat(feed.needsPoll("a")).isFalse();
+        millis += 1;
+        assertThat(feed.needsPoll("a")).isTrue();
+        assertThat(feed.snapshot().state("pg1")).isPresent();
+        reportPrimary(ProbeOutcome.ANSWERED);
+
+        // Then
+        assertThat(feed.await(news, Duration.ZERO)).isEqualTo(news);
+    }
+
+    @Test
+    void shouldEndIdlenessWithTheFirstFailedProbe() throws InterruptedException {
+        // Given
+        reportPrimary(ProbeOutcome.ANSWERED);
+        feed.setActivity(EvidenceFeed.Activity.IDLE);
+        long news = feed.await(-1, Duration.ZERO);
+
+        // When
+        reportPrimary(ProbeOutcome.REFUSED);
+        millis += 1001;
+
+        // Then
+        assertThat(feed.await(news, Duration.ZERO)).isNotEqualTo(news);
+        assertThat(feed.isIdle()).isFalse();
+        assertThat(feed.snapshot().of("pg1").values()).noneMatch(AgedObservation::fresh);
+    }
+
+    @Test
+    void shouldKeepTheShortValidityUntilThePrimaryIsHealthy() {
+        reportPrimary(ProbeOutcome.ANSWERED);
+
+        millis += 1001;
+
+        assertThat(feed.snapshot().state("pg1")).isEmpty();
+    }
+
+    private void reportPrimary(ProbeOutcome outcome) {
+        Instant at = WALL.plusMillis(millis);
+        NodeState state = outcome == ProbeOutcome.ANSWERED ? DeciderFixture.primary() : null;
+        feed.addPollResponse(
+                "a",
+                at,
+                millis * 1_000_000,
+                List.of(
+                        new NodeObserved(
+                                "orders", "a", "pg1", at, outcome, WALL, 0, 1, null, 1.0, null,
+                                state)));
     }
 }

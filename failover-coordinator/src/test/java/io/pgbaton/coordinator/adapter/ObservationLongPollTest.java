@@ -52,7 +52,9 @@ class ObservationLongPollTest {
         server.createContext(
                 "/observations",
                 exchange -> {
-                    asked.add(String.valueOf(exchange.getRequestURI().getQuery()));
+                    asked.add(
+                            String.valueOf(exchange.getRequestURI().getQuery())
+                                    .replace("&changed=true", ""));
                     try {
                         byte[] body = answers.take().getBytes(StandardCharsets.UTF_8);
                         exchange.sendResponseHeaders(body.length == 0 ? 500 : 200, body.length);

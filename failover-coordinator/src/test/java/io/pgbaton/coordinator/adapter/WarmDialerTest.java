@@ -44,7 +44,8 @@ class WarmDialerTest {
                         dialled.add(made);
                         awaitLeave();
                         return made;
-                    });
+                    },
+                    () -> 0);
 
     @AfterEach
     void close() {

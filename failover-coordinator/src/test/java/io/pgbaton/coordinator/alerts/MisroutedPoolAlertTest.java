@@ -131,7 +131,7 @@ class MisroutedPoolAlertTest {
     }
 
     private MisroutedPoolAlert watch(RecoveryContext context) {
-        return new MisroutedPoolAlert(fixture.store, context, () -> nanos);
+        return new MisroutedPoolAlert(() -> fixture.store, context, () -> nanos);
     }
 
     private void lookFor(MisroutedPoolAlert watch, int seconds) {

@@ -128,6 +128,16 @@ class SiteChecksTest {
                 .containsExactly("no monitor");
     }
 
+    @Test
+    void shouldWaitOnlyIfEveryFailedCheckMayPassByItself() {
+        Check link = new Check("link", false, "pg1 is unreachable");
+
+        assertThat(SiteChecks.mayPassSoon(List.of(link, new Check("hold", true, "none")))).isTrue();
+        assertThat(SiteChecks.mayPassSoon(List.of(link, new Check("hold", false, "ann"))))
+                .isFalse();
+        assertThat(SiteChecks.mayPassSoon(List.of(new Check("link", true, "")))).isFalse();
+    }
+
     private static SiteReport report(SiteViewBuilder sights, @Nullable SiteReport before) {
         return SiteReports.of(
                 sights.now(),

@@ -67,6 +67,7 @@ class PodLabelerTest {
         return new DeciderContext(
                 "orders",
                 fixture.store,
+                () -> fixture.store,
                 () -> Optional.of(view),
                 new EvidenceFeed(),
                 new PoolFeed(),

@@ -201,6 +201,36 @@ class RollingRestartsTest {
     }
 
     @Test
+    void shouldBeginOnceADisturbanceHasPassed() {
+        // Given
+        fixture.refuses("pg1");
+        ask("pg2", false);
+        look(3);
+        assertThat(request().waiting()).isTrue();
+
+        // When
+        fixture.healthy();
+        look(1);
+
+        // Then
+        assertThat(request().state()).isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void shouldRefuseIfADisturbanceLasts() {
+        // Given
+        fixture.refuses("pg1");
+        ask("pg2", false);
+
+        // When
+        fixture.pass(Duration.ofSeconds(11));
+        look(1);
+
+        // Then
+        assertThat(request().state()).isEqualTo(State.REFUSED);
+    }
+
+    @Test
     void shouldRefuseWithoutACommandAndOnHold() {
         // Given
         open("restart: { command: [\"true\", \"{node}\"] }");

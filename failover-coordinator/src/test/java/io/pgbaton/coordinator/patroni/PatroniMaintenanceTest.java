@@ -118,7 +118,7 @@ class PatroniMaintenanceTest {
         return new PatroniMaintenance(
                 context,
                 fixture.book,
-                new MisroutedPoolAlert(fixture.store, context, () -> nanos),
+                new MisroutedPoolAlert(() -> fixture.store, context, () -> nanos),
                 new PatroniReadiness(context, new SilentApi(), () -> nanos),
                 () -> nanos);
     }

@@ -66,6 +66,18 @@ class PatroniPreflightTest {
         assertThat(objections("pg2")).isEqualTo("Patroni is paused; run patronictl resume");
     }
 
+    @Test
+    void shouldWaitForAMemberThatIsNotStreamingButNotForAnOperator() {
+        // Given
+        evidence = seen(node(false, 3, streams("pg3", 0)));
+
+        // When, Then
+        assertThat(preflight().mayPassSoon(report("pg2"), "pg2")).isTrue();
+        assertThat(preflight().mayPassSoon(report("pg9"), "pg9")).isFalse();
+        patroni.keys.put("config", "{\"pause\":true}");
+        assertThat(preflight().mayPassSoon(report("pg2"), "pg2")).isFalse();
+    }
+
     private String objections(@Nullable String wanted) {
         return report(wanted).failedChecks().stream()
                 .map(SwitchoverReport.Check::detail)
@@ -73,14 +85,17 @@ class PatroniPreflightTest {
     }
 
     private SwitchoverReport report(@Nullable String wanted) {
+        return preflight().report(wanted);
+    }
+
+    private PatroniPreflight preflight() {
         return new PatroniPreflight(
-                        SPEC,
-                        "pg1",
-                        patroni.state(),
-                        evidence,
-                        judged(new Verdict.Healthy()),
-                        null,
-                        Map.of())
-                .report(wanted);
+                SPEC,
+                "pg1",
+                patroni.state(),
+                evidence,
+                judged(new Verdict.Healthy()),
+                null,
+                Map.of());
     }
 }

@@ -97,7 +97,7 @@ class ReadinessWatchTest {
     }
 
     @Test
-    void shouldCheckInfrequentlyWhileHealthy() {
+    void shouldCheckEveryHalfMinuteWhileANodeDoesNotRespond() {
         // Given
         failure = NodeException.Kind.SILENT;
         watch.check(MINE, "pg1");

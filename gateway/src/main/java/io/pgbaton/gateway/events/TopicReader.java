@@ -1,8 +1,10 @@
 package io.pgbaton.gateway.events;
 
+import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.Fetches;
+import io.pgbaton.connect.bus.KafkaSettings;
 import io.pgbaton.events.MalformedEvent;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -16,6 +18,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -38,6 +42,7 @@ public class TopicReader {
     private final EventBuffer memory = new EventBuffer(PER_TOPIC, InstantSource.system());
     private final KafkaClientService clients;
     private final Multi<ConsumerRecord<String, byte[]>> records;
+    private final Brokers brokers;
     private final String bootstrap;
     private volatile @Nullable Thread beginning;
     private volatile @Nullable Cancellable reading;
@@ -47,9 +52,9 @@ public class TopicReader {
     TopicReader(
             KafkaClientService clients,
             @Channel(CHANNEL) Multi<ConsumerRecord<String, byte[]>> records,
-            @ConfigProperty(name = "kafka.bootstrap.servers", defaultValue = "localhost:9092")
-                    String bootstrap) {
-        this.bootstrap = bootstrap;
+            @ConfigProperty(name = "kafka.bootstrap.servers") Optional<String> configured) {
+        this.brokers = Brokers.orDefault(configured, Map.of());
+        this.bootstrap = brokers.bootstrap();
         this.clients = clients;
         this.records = records;
     }
@@ -59,7 +64,16 @@ public class TopicReader {
      * none does.
      */
     void startReading(@Observes StartupEvent event) {
+        tryStart();
+    }
+
+    /** Returns whether this call has started the reading, which needs a Kafka that may exist. */
+    private synchronized boolean tryStart() {
+        if (beginning != null || !KafkaSettings.mayExist(brokers)) {
+            return false;
+        }
         beginning = Thread.ofVirtual().name("events-begin").start(this::read);
+        return true;
     }
 
     void end(@Observes ShutdownEvent event) {
@@ -119,8 +133,12 @@ public class TopicReader {
 
     /**
      * Returns whether Kafka has responded recently, judging by the fetches since the previous call.
+     * Looks for a Kafka that is not configured, if none has been found yet.
      */
     public synchronized boolean isReachable() {
+        if (tryStart()) {
+            return true;
+        }
         Fetches known = fetches;
         if (known == null) {
             KafkaConsumer<Object, Object> consumer = clients.getConsumer(CHANNEL);

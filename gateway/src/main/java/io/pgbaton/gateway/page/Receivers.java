@@ -4,7 +4,7 @@ import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.Delivery;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.util.List;

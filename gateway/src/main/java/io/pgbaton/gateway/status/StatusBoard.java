@@ -10,7 +10,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
 import io.pgbaton.operations.status.StatusReader;

@@ -5,7 +5,7 @@ import io.pgbaton.cluster.store.LeaderElection;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -7,7 +7,7 @@ import io.pgbaton.cluster.spec.ReceiverSpecReader;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.util.Map;
 import java.util.TreeMap;

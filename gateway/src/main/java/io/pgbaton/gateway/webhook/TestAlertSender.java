@@ -9,7 +9,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.gateway.domain.Message;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import io.pgbaton.operations.receivers.Sample;
 import java.time.InstantSource;

@@ -12,7 +12,7 @@ import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.Headline;
 import io.pgbaton.operations.status.HealthProblems;

@@ -10,7 +10,7 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.gateway.status.StatusBoard;
-import io.pgbaton.gateway.store.EtcdMirror;
+import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Duration;
 import java.time.Instant;

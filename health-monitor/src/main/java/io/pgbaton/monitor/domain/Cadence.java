@@ -25,6 +25,8 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
     private static final Duration LEAST = Duration.ofMillis(10);
 
+    private static final Duration IDLE = Duration.ofMillis(750);
+
     public Cadence {
         interval = interval.compareTo(LEAST) < 0 ? LEAST : interval;
         refusedGap = refusedGap.compareTo(LEAST) < 0 ? LEAST : refusedGap;
@@ -72,6 +74,15 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
     /** Returns the first scheduled tick after the given time. */
     public long nextTick(long nanos) {
         return nextOn(phase.toNanos(), interval.toNanos(), nanos);
+    }
+
+    /**
+     * Returns the next tick for a standby of an idle cluster. As many ticks are skipped as still
+     * leave its latest observation valid for a decider.
+     */
+    public long nextIdleTick(long nanos) {
+        long step = interval.toNanos();
+        return nextOn(phase.toNanos(), Math.max(1, IDLE.toNanos() / step) * step, nanos);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.pgbaton.events.NodeState.Receiver;
 import io.pgbaton.events.NodeState.Sender;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +21,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignificantChange {
 
+    /** The age of a WAL receiver's last message from which a decider counts it as cut off. */
+    private static final long HEARD_MILLIS = 2000;
+
     private SignificantChange() {}
 
-    /**
-     * Returns whether a node's observation must be published immediately. Every failed probe must
-     * be, because a run of failed probes is the evidence for a failover.
-     */
+    /** Returns whether a node's observation shows a change, and must be published immediately. */
     public static boolean between(@Nullable NodeObserved before, NodeObserved now) {
-        return before == null
-                || now.outcome() != ProbeOutcome.ANSWERED
-                || before.outcome() != ProbeOutcome.ANSWERED
-                || before.state() == null
-                || now.state() == null
-                || heartbeat(before) != heartbeat(now)
-                || !withoutProgress(before.state()).equals(withoutProgress(now.state()));
+        if (before == null || before.outcome() != now.outcome()) {
+            return true;
+        }
+        return now.outcome() == ProbeOutcome.ANSWERED
+                && (before.state() == null
+                        || now.state() == null
+                        || heartbeat(before) != heartbeat(now)
+                        || hears(before.state()) != hears(now.state())
+                        || !withoutProgress(before.state()).equals(withoutProgress(now.state())));
+    }
+
+    /**
+     * Returns whether a probe has failed within the given time of the first one with that outcome.
+     * It is published immediately too, because such a run is the evidence for a failover.
+     */
+    public static boolean isEarlyFailure(NodeObserved seen, Duration decisive) {
+        return seen.outcome() != ProbeOutcome.ANSWERED
+                && seen.outcomeAgeMillis() <= decisive.toMillis();
     }
 
     /**
@@ -52,6 +64,12 @@ public final class SignificantChange {
     private static @Nullable ProbeOutcome logins(PoolObserved seen) {
         PoolObserved.Logins logins = seen.logins();
         return logins == null ? null : logins.outcome();
+    }
+
+    private static boolean hears(NodeState state) {
+        Receiver receiver = state.receiver();
+        Long age = receiver == null ? null : receiver.lastMessageAgeMillis();
+        return age != null && age <= HEARD_MILLIS;
     }
 
     private static @Nullable HeartbeatOutcome heartbeat(NodeObserved seen) {

@@ -128,4 +128,14 @@ class CadenceTest {
     private static long millis(long millis) {
         return millis * 1_000_000;
     }
+
+    @Test
+    void shouldSkipTicksForAnIdleStandbyWhileItsObservationStaysValid() {
+        Duration gap = Duration.ofMillis(50);
+
+        assertThat(new Cadence(Duration.ofMillis(250), gap, Duration.ZERO).nextIdleTick(1))
+                .isEqualTo(750_000_000L);
+        assertThat(new Cadence(Duration.ofMillis(400), gap, Duration.ZERO).nextIdleTick(1))
+                .isEqualTo(400_000_000L);
+    }
 }

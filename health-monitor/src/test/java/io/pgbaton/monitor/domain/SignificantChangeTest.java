@@ -9,6 +9,7 @@ import io.pgbaton.events.NodeState.Receiver;
 import io.pgbaton.events.NodeState.Sender;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,10 @@ class SignificantChangeTest {
 
         // Then
         assertThat(SignificantChange.between(answered(primary("0/10", PG2)), refused)).isTrue();
-        assertThat(SignificantChange.between(refused, refused)).isTrue();
+        assertThat(SignificantChange.between(refused, refused)).isFalse();
+        Duration age = Duration.ofMillis(refused.outcomeAgeMillis());
+        assertThat(SignificantChange.isEarlyFailure(refused, age)).isTrue();
+        assertThat(SignificantChange.isEarlyFailure(refused, age.minusMillis(1))).isFalse();
         assertThat(SignificantChange.between(refused, answered(primary("0/10", PG2)))).isTrue();
     }
 
@@ -67,6 +71,14 @@ class SignificantChangeTest {
         // Then
         assertThat(SignificantChange.between(before, older)).isFalse();
         assertThat(SignificantChange.between(before, alone)).isTrue();
+    }
+
+    @Test
+    void shouldTreatAWalReceiverThatHasHeardNothingForTwoSecondsAsAChange() {
+        NodeObserved before = answered(standby(new Receiver("streaming", "h", 1, null, 2000L)));
+        NodeObserved deaf = answered(standby(new Receiver("streaming", "h", 1, null, 2001L)));
+
+        assertThat(SignificantChange.between(before, deaf)).isTrue();
     }
 
     @Test

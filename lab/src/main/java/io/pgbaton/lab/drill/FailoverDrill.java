@@ -209,6 +209,8 @@ public final class FailoverDrill implements AutoCloseable {
                         vantages.add(seen.vantage());
                     }
                 };
+        // A lasting failure is published only twice a minute.
+        heard.forEach(onEvent);
         try (LabEvents observations = LabEvents.follow(lab, Set.of(Topic.OBSERVATIONS), onEvent)) {
             Await.until(
                     node + " to be reported as down", patience, () -> vantages.size() >= VANTAGES);

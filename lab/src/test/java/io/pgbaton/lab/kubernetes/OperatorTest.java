@@ -19,12 +19,9 @@ class OperatorTest {
 
     @BeforeAll
     static void install() {
-        // Two cores are shared by 12 nodes and 3 monitors. See "Hosts that are short of CPU" in
-        // docs/health-monitor.md.
         ChartRelease.helm(
                 "upgrade",
                 "--install",
-                "--set=monitor.env.PGBATON_PROBE_TIMEOUT=2s,monitor.env.PGBATON_PROBE_INTERVAL=400ms",
                 // The failovers of one test must count together, however slow the machine is.
                 "--set=coordinator.env.PGBATON_FLEET_WINDOW=5m",
                 "--set=gateway.replicas=1");

@@ -222,11 +222,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
 
     void switchOverTo(String node) {
         if (!primary().equals(node)) {
-            await(
-                    "a switchover to " + node,
-                    () ->
-                            ChartRelease.pgbaton("--cluster", id(), "switchover", "--to", node)
-                                    .contains(node + " is primary"));
+            ChartRelease.pgbaton("--cluster", id(), "switchover", "--to", node);
             await(node + " to be reported as the primary", () -> primary().equals(node));
             awaitSettled();
         }

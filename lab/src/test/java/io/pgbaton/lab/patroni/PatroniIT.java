@@ -19,6 +19,7 @@ import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
+import io.pgbaton.lab.verdict.PgbatonReports;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -174,6 +176,34 @@ class PatroniIT {
         // Then
         assertThat(moved.good() && moved.moved()).as("%s", moved).isTrue();
         assertThat(moved.load().failedStatements()).as("%s", moved).isZero();
+    }
+
+    @Test
+    @Order(2)
+    @Tag("long-recovery")
+    void shouldSwitchOverOnceAMonitorReachesTheLeaderAgain() {
+        // Given
+        String from = lab.primary().orElseThrow().name();
+        EtcdJsonClient etcd = new EtcdJsonClient(lab);
+        CompletableFuture<String> switchover;
+        try (PgbatonReports reports = new PgbatonReports(lab)) {
+            lab.cutBetween("monitor-a", from);
+            reports.awaitVerdict("unreachable-from", from);
+            var earlier = etcd.get(Key.switchover(LabClusterFile.CLUSTER));
+            switchover =
+                    CompletableFuture.supplyAsync(
+                            () -> LabAdoption.cli(lab, "switchover"), Thread::startVirtualThread);
+            Await.until(
+                    "the request",
+                    SOON,
+                    () -> !etcd.get(Key.switchover(LabClusterFile.CLUSTER)).equals(earlier));
+        } finally {
+            // When
+            lab.healBetween("monitor-a", from);
+        }
+
+        // Then
+        assertThat(switchover).succeedsWithin(SOON).asString().contains("is primary in epoch");
     }
 
     @Test

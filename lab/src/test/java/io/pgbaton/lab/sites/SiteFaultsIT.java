@@ -8,12 +8,10 @@ import io.pgbaton.lab.Site;
 import io.pgbaton.lab.adoption.EtcdData;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
-import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -154,7 +152,7 @@ class SiteFaultsIT {
                                     lab.node(node)
                                             .asSuperuser(
                                                     "ALTER SYSTEM RESET max_slot_wal_keep_size;\nSELECT pg_reload_conf();\n"));
-            SitesLab.await("a switchover", SiteFaultsIT::switchOverUnlessSlow);
+            SITES.cluster().cli(Site.A, "switchover");
         }
 
         // When
@@ -164,21 +162,6 @@ class SiteFaultsIT {
         // Then
         SITES.awaitEqualRows();
         assertThat(SITES.recloned()).containsAll(Site.B.nodes());
-    }
-
-    /**
-     * Switches over at site a. Returns false if the primary missed the statement timeout before
-     * anything was changed, which can happen right after the checkpoints of all nodes on one disk.
-     */
-    private static boolean switchOverUnlessSlow() {
-        try {
-            SITES.cluster().cli(Site.A, "switchover");
-            return true;
-        } catch (LabFailure e) {
-            assertThat(e.advice())
-                    .containsPattern("nothing was changed: .* did not answer a statement");
-            return false;
-        }
     }
 
     /** Makes each node of site a remove the WAL that no replication slot retains. */
@@ -261,12 +244,12 @@ class SiteFaultsIT {
         Lab lab = SITES.lab();
         SitesCluster cluster = SITES.cluster();
         Topology before = SITES.servingAtA();
-        AtomicBoolean injected = new AtomicBoolean();
+
         Optional<String> untouched = point.indicator(cluster, before);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             CompletableFuture<String> move =
                     CompletableFuture.supplyAsync(
-                                    () -> SITES.take(Site.B, () -> !injected.get()),
+                                    () -> cluster.cli(Site.B, "site", "take"),
                                     Thread::startVirtualThread)
                             .exceptionally(Throwable::toString);
             Await.until(
@@ -279,7 +262,7 @@ class SiteFaultsIT {
                     });
 
             // When
-            injected.set(true);
+
             what.injectAndRemove(lab, before.primary());
             SitesLab.await("the command to end, well or not", move::isDone);
             cluster.awaitWhole();

@@ -12,7 +12,6 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.Site;
 import io.pgbaton.lab.host.Await;
-import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
@@ -20,9 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -37,10 +34,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     static final Duration SOON = Duration.ofMinutes(2);
-
-    private static final Pattern NOT_OBSERVED_YET =
-            Pattern.compile(
-                    "nothing was changed: .*(does not stream|does not respond|no response|no recent observations)");
 
     private final LabBuilder builder;
     private @Nullable Lab running;
@@ -106,7 +99,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
      */
     Topology servingAtA() {
         if (serving() != Site.A) {
-            take(Site.A, () -> true);
+            cluster().cli(Site.A, "site", "take");
             cluster().awaitWhole();
         }
         return cluster().topology(Site.A);
@@ -219,32 +212,5 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
                                 rejoin.node().equals(node)
                                         && rejoin.kept() != null
                                         && rejoin.at().isAfter(began));
-    }
-
-    /**
-     * Runs a site switchover, and returns the command's output. A decider sees a repaired cluster
-     * later than the test does, so the command is repeated while a pre-flight check refuses it for
-     * that reason and {@code repeat} returns true.
-     */
-    String take(Site site, BooleanSupplier repeat) {
-        AtomicReference<String> output = new AtomicReference<>("");
-        Await.until(
-                () -> "site take to be accepted: " + output.get(),
-                SOON,
-                Duration.ofMillis(100),
-                () -> {
-                    try {
-                        output.set(cluster().cli(site, "site", "take"));
-                        return true;
-                    } catch (LabFailure e) {
-                        if (!repeat.getAsBoolean()
-                                || !NOT_OBSERVED_YET.matcher(e.advice()).find()) {
-                            throw e;
-                        }
-                        output.set(e.advice());
-                        return false;
-                    }
-                });
-        return Objects.requireNonNull(output.get());
     }
 }

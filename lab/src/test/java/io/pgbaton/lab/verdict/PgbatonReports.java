@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * Collects and checks what pgbaton reports about a cluster: events, alerts and the output of {@code
  * status}.
  */
-final class PgbatonReports implements AutoCloseable {
+public final class PgbatonReports implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(45);
 
@@ -36,7 +36,7 @@ final class PgbatonReports implements AutoCloseable {
     private final LabEvents feed;
 
     /** Starts collecting recovery and alert events. */
-    PgbatonReports(Lab lab) {
+    public PgbatonReports(Lab lab) {
         this.lab = lab;
         this.etcd = new EtcdJsonClient(lab);
         this.feed =
@@ -55,7 +55,7 @@ final class PgbatonReports implements AutoCloseable {
      * Waits until the given verdict is stored in etcd, shown by {@code status} and published as an
      * event.
      */
-    void awaitVerdict(String verdict, String primary) {
+    public void awaitVerdict(String verdict, String primary) {
         await().atMost(SOON)
                 .untilAsserted(
                         () ->

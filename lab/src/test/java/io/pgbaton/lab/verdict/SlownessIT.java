@@ -7,11 +7,13 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.RecoveryStarted;
+import io.pgbaton.events.Topic;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.chaos.fault.Starvation;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.cluster.LabEvents;
 import io.pgbaton.lab.drill.Health;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +21,9 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +43,11 @@ class SlownessIT {
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final List<String> MONITORS = List.of("monitor-a", "monitor-b", "monitor-c");
 
-    private static final long MOST_LOGINS = 40;
+    private static final long MOST_LOGINS = 20;
     private static final long MOST_TEMPORARY_BYTES = 10L << 20;
+
+    /** A tenth of what the monitors publish in a minute while no decider polls them. */
+    private static final int MOST_OBSERVATIONS = 108;
 
     private static Lab lab;
     private static EtcdJsonClient etcd;
@@ -95,7 +102,13 @@ class SlownessIT {
     @Test
     void shouldWarnThatAStarvedPrimaryIsSlowWithoutAddingToItsLoad() throws SQLException {
         // Given
-        ServerUsage idle = ServerUsage.ofNextMinute(lab.node(before.primary()));
+        ServerUsage idle;
+        AtomicInteger published = new AtomicInteger();
+        try (LabEvents _ =
+                LabEvents.follow(
+                        lab, Set.of(Topic.OBSERVATIONS), _ -> published.incrementAndGet())) {
+            idle = ServerUsage.ofNextMinute(lab.node(before.primary()));
+        }
         ServerUsage slow;
 
         // When
@@ -108,10 +121,12 @@ class SlownessIT {
         }
         reports.awaitResolved("node-slow", before.primary());
         assertThat(alerts()).doesNotContain("no-writes", "node-not-seen");
-        System.out.println("idle: " + idle + ", slow: " + slow);
+        System.out.println("idle: " + idle + ", slow: " + slow + ", observations: " + published);
+        assertThat(published)
+                .hasValueBetween(VANTAGES.size() * lab.nodes().size(), MOST_OBSERVATIONS);
         assertThat(idle.logins()).isBetween(1L, MOST_LOGINS);
         assertThat(idle.temporaryBytes()).isBetween(1L, MOST_TEMPORARY_BYTES);
-        assertThat(slow.logins()).isLessThanOrEqualTo(2 * idle.logins());
+        assertThat(slow.logins()).isLessThanOrEqualTo(2 * MOST_LOGINS);
         assertThat(slow.temporaryBytes()).isLessThanOrEqualTo(MOST_TEMPORARY_BYTES);
         assertNoFailover();
     }

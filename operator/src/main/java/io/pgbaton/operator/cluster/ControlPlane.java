@@ -1,7 +1,8 @@
 package io.pgbaton.operator.cluster;
 
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.operations.status.StatusReader;
+import io.pgbaton.operations.status.MonitorClient;
+import io.pgbaton.operator.adapter.ClusterChanges;
 import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Installation;
@@ -19,6 +20,7 @@ public record ControlPlane(
         KubernetesObjects objects,
         Store store,
         EtcdUsers users,
-        StatusReader.Monitors monitors,
+        MonitorClient monitors,
+        ClusterChanges changes,
         Supplier<Authority> authority,
         InstantSource clock) {}

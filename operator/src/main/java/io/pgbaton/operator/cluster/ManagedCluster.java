@@ -48,6 +48,7 @@ public final class ManagedCluster {
 
     private final ControlPlane plane;
     private final Backoff requests = new Backoff();
+    private final QuietPeriod quiet = new QuietPeriod();
     private final PodMetadata metadata;
     private MountedFiles.@Nullable Stored files;
     private @Nullable Applied applied;
@@ -58,6 +59,10 @@ public final class ManagedCluster {
     public ManagedCluster(ControlPlane plane) {
         this.plane = plane;
         this.metadata = new PodMetadata(plane.objects());
+    }
+
+    public QuietPeriod quietPeriod() {
+        return quiet;
     }
 
     public Observation reconcile(BatonCluster resource) {
@@ -76,7 +81,11 @@ public final class ManagedCluster {
             metadata.labelZones(pods);
             if (DeclaredFile.of(plane.store(), names.cluster()).current().isPresent()) {
                 ClusterStatus status =
-                        new StatusReader(plane.monitors(), plane.clock().instant())
+                        new StatusReader(
+                                        addresses ->
+                                                plane.monitors()
+                                                        .fetchCluster(addresses, names.cluster()),
+                                        plane.clock().instant())
                                 .read(plane.store(), names.cluster());
                 Optional<MountedFiles.Stored> stored = Optional.ofNullable(files);
                 boolean adopted = status.topology() != null;

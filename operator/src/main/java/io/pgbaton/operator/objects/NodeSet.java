@@ -193,7 +193,8 @@ public final class NodeSet {
                 .withName("postgres")
                 .withContainerPort(Services.POSTGRES_PORT)
                 .endPort()
-                .withReadinessProbe(Pods.command(4, "pgbaton-ready"))
+                // Each probe costs the host a new process in the container, and the server a login.
+                .withReadinessProbe(Pods.command(10, 2, "pgbaton-ready"))
                 .withNewLifecycle()
                 .withNewPreStop()
                 .withNewExec()

@@ -182,13 +182,14 @@ public final class Pods {
                 .build();
     }
 
-    static Probe command(int timeoutSeconds, String... words) {
+    static Probe command(int periodSeconds, int failures, String... words) {
         return new ProbeBuilder()
                 .withNewExec()
                 .withCommand(words)
                 .endExec()
-                .withPeriodSeconds(5)
-                .withTimeoutSeconds(timeoutSeconds)
+                .withPeriodSeconds(periodSeconds)
+                .withFailureThreshold(failures)
+                .withTimeoutSeconds(10)
                 .build();
     }
 

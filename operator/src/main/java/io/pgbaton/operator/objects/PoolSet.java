@@ -77,6 +77,7 @@ public final class PoolSet {
                 .withRestartPolicy("Always")
                 .addToEnv(
                         Pods.field("PGBATON_POOLS", "metadata.name"),
+                        variable("PGBATON_RECONCILE_INTERVAL", "3s"),
                         variable("PGBATON_HOSTS_FILE", "/run/pgbouncer/hosts"))
                 .withResources(
                         Pods.resources(
@@ -102,8 +103,10 @@ public final class PoolSet {
                 .withName("pgbouncer")
                 .withContainerPort(Services.POOL_PORT)
                 .endPort()
-                // The pod stays ready during an etcd outage, so it keeps its clients.
-                .withReadinessProbe(Pods.command(10, "grep", "--quiet", "host=", fragment))
+                // Once it has a route, the pod stays ready, and keeps its clients during an etcd
+                // outage.
+                .withStartupProbe(
+                        Pods.command(5, Integer.MAX_VALUE, "grep", "--quiet", "host=", fragment))
                 // Wait until the Service sends new clients to other pods.
                 .withNewLifecycle()
                 .withNewPreStop()

@@ -32,6 +32,11 @@ public record BatonClusterStatus(
             long observedGeneration,
             String lastTransitionTime) {}
 
+    /** Returns whether the cluster is healthy, can fail over, and has no change in progress. */
+    public boolean settled() {
+        return summary.equals("Healthy") && failover.equals("possible");
+    }
+
     public Optional<Condition> condition(String type) {
         return conditions.stream().filter(condition -> condition.type().equals(type)).findAny();
     }

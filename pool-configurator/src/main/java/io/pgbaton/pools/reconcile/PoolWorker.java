@@ -12,6 +12,8 @@ import io.pgbaton.pools.domain.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
@@ -38,6 +40,7 @@ public final class PoolWorker implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolWorker.class);
     private static final Duration RETRY = Duration.ofMillis(100);
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(1);
 
     /**
      * The delay before rechecking a change that another configurator may have made. By then this
@@ -84,7 +87,7 @@ public final class PoolWorker implements AutoCloseable {
         this.ports = ports;
         this.bound = bound;
         this.interval = interval;
-        this.retries = new Backoff(RETRY, interval);
+        this.retries = new Backoff(RETRY, Collections.min(List.of(interval, LONGEST_RETRY)));
         this.reporter = new PoolReporter(identity, ports);
         this.last = new LastCheck(ports.clock());
         this.reconciler =

@@ -35,7 +35,8 @@ final class SimulatedPrimaryFailure {
                                                             node.equals(primary)
                                                                     ? refused(sighting.seen())
                                                                     : cutOff(sighting.seen()),
-                                                            sighting.age())));
+                                                            sighting.age(),
+                                                            sighting.validity())));
                             then.put(node, of);
                         });
         return new Evidence(then);

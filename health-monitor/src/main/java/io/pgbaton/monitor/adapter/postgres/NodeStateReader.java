@@ -74,6 +74,11 @@ final class NodeStateReader {
                 truth(rows, "delayed"));
     }
 
+    /** Returns when the session last loaded the configuration files, as text. */
+    static @Nullable String configurationLoadTime(Rows rows) {
+        return optional(rows, "loaded");
+    }
+
     private static int timeline(Rows rows, JsonNode receiver) {
         String file = rows.get(0, "wal_file");
         if (file != null) {

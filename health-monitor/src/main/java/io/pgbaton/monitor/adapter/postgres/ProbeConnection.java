@@ -9,16 +9,23 @@ import io.pgbaton.monitor.adapter.postgres.ProbeQuery.Readable;
 import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A session on which a node is probed. Used by one thread at a time. */
 final class ProbeConnection {
 
     private static final long FULL_EACH = Duration.ofSeconds(1).toNanos();
 
+    /** The same interval once the server has not reloaded its configuration for this long. */
+    private static final long FULL_AT_REST = Duration.ofSeconds(10).toNanos();
+
     private final Session session;
     private final Clock clock;
     private final PreparedProbes prepared = new PreparedProbes();
     private Slow slow = Slow.UNKNOWN;
+    private @Nullable String loaded;
+    private long settledAt;
+    private long lastFull;
     private long nextFull;
 
     ProbeConnection(Session session, Clock clock) {
@@ -46,6 +53,7 @@ final class ProbeConnection {
             // The node was promoted during the query, or a table or privilege is gone. Retry with
             // the minimal query.
             slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
+            nextFull = Math.min(nextFull, lastFull + FULL_EACH);
             onProgress.run();
             return askOnce(timeout, onProgress);
         }
@@ -53,7 +61,8 @@ final class ProbeConnection {
 
     private ProbeResult.Answered askOnce(Duration timeout, Runnable onProgress)
             throws NodeException {
-        boolean full = clock.nanos() >= nextFull;
+        long began = clock.nanos();
+        boolean full = began >= nextFull;
         Readable readable = slow.readable();
         String execute =
                 prepared.prepare(session, ProbeQuery.sql(readable, full), timeout, onProgress);
@@ -62,10 +71,17 @@ final class ProbeConnection {
         Rows rows = session.query(execute, timeout);
         long stalled = clock.stalledNanos() - stalledBefore;
         long latency = Math.max(0, clock.nanos() - sent - stalled);
+        String nowLoaded = NodeStateReader.configurationLoadTime(rows);
+        if (nowLoaded == null || !nowLoaded.equals(loaded)) {
+            loaded = nowLoaded;
+            settledAt = began + FULL_AT_REST;
+            nextFull = Math.min(nextFull, lastFull + FULL_EACH);
+        }
         if (full) {
+            lastFull = began;
             slow = NodeStateReader.slowValues(rows);
             boolean gained = !slow.readable().equals(readable);
-            nextFull = gained ? 0 : clock.nanos() + FULL_EACH;
+            nextFull = gained ? 0 : clock.nanos() + (began < settledAt ? FULL_EACH : FULL_AT_REST);
         }
         return new ProbeResult.Answered(
                 NodeStateReader.state(rows, slow, clock.now()),

@@ -35,6 +35,7 @@ final class ProbeQuery {
             current_setting('default_transaction_read_only') as read_only,
             current_setting('synchronous_standby_names') as names,
             current_setting('server_version_num') as version,
+            pg_conf_load_time()::text as loaded,
             recovering and current_setting('recovery_min_apply_delay') <> '0' as delayed,
             (select json_build_object('status', status, 'host', sender_host, 'port', sender_port, \
             'slot', slot_name, 'timeline', received_tli, 'age', \
@@ -75,7 +76,7 @@ final class ProbeQuery {
     /**
      * Returns the text of the probe query.
      *
-     * @param full whether to include the values that are read only once a second
+     * @param full whether to include the values that are expensive to read
      */
     static String sql(Readable readable, boolean full) {
         StringBuilder sql = new StringBuilder(BASE);

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.SiteActivationRequest;
@@ -11,6 +12,7 @@ import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,13 @@ public record ClusterView(
     /** Returns whether a recovery is running, that is, the journal is not in a terminal phase. */
     public boolean recovering() {
         return journal != null && !journal.value().phase().terminal();
+    }
+
+    /** Returns whether an operator's request is waiting or running. */
+    public boolean hasOpenRequest() {
+        return Stream.<@Nullable Versioned<? extends OperatorRequest>>of(
+                        switchover, failover, restart, restoration, majorUpgrade, siteTake)
+                .anyMatch(request -> request != null && !request.value().hasEnded());
     }
 
     /** Returns whether the primary is at the other site. */

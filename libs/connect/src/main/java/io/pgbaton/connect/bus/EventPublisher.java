@@ -1,6 +1,7 @@
 package io.pgbaton.connect.bus;
 
 import io.pgbaton.cluster.access.Brokers;
+import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.EventCodec;
@@ -50,6 +51,7 @@ public final class EventPublisher implements AutoCloseable {
     private final String source;
     private final Supplier<Producer<String, byte[]>> producers;
     private final TopicGate topics;
+    private final boolean configured;
     private final Outbox outbox = new Outbox(CAPACITY);
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT);
     private final Thread thread;
@@ -71,6 +73,7 @@ public final class EventPublisher implements AutoCloseable {
                 source,
                 () -> new KafkaProducer<>(KafkaSettings.producer(brokers)),
                 new Topics(brokers)::ensure,
+                brokers.configured(),
                 System::nanoTime);
     }
 
@@ -78,9 +81,11 @@ public final class EventPublisher implements AutoCloseable {
             String source,
             Supplier<Producer<String, byte[]>> producers,
             Supplier<Topics.State> ensureTopics,
+            boolean configured,
             LongSupplier nanos) {
         this.source = source;
         this.producers = producers;
+        this.configured = configured;
         this.topics = new TopicGate(ensureTopics, outbox, nanos);
         this.thread = Thread.ofVirtual().name("event-publisher").start(this::run);
     }
@@ -160,17 +165,30 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
+    /**
+     * Waits until Kafka has responded once. A Kafka that is not configured is tried again only for
+     * a new event.
+     */
     private void awaitTopics() throws InterruptedException {
-        for (Optional<String> why = topics.check(failing);
-                why.isPresent();
-                why = topics.check(true)) {
+        Backoff retries = new Backoff(BACKOFF, configured ? TopicGate.RECHECK : RENEW_AFTER);
+        while (true) {
+            long added = outbox.added();
+            Optional<String> why = topics.check(failing);
+            if (why.isEmpty()) {
+                return;
+            }
             failed(why.get());
             outbox.dropObservations();
-            Thread.sleep(BACKOFF);
+            if (!configured) {
+                outbox.awaitMoreThan(added);
+            }
+            Thread.sleep(retries.next());
+            outbox.dropObservations();
         }
     }
 
     private Producer<String, byte[]> open() throws InterruptedException {
+        Backoff retries = new Backoff(BACKOFF, TopicGate.RECHECK);
         while (true) {
             try {
                 Producer<String, byte[]> producer = producers.get();
@@ -179,7 +197,7 @@ public final class EventPublisher implements AutoCloseable {
                 return producer;
             } catch (KafkaException e) {
                 failed(KafkaFailures.of(e));
-                Thread.sleep(BACKOFF);
+                Thread.sleep(retries.next());
             }
         }
     }

@@ -3,6 +3,8 @@ package io.pgbaton.connect.bus;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.connect.dns.HostResolver;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -93,6 +95,22 @@ public final class KafkaSettings {
 
     private static int scaled(Brokers brokers, long usualMillis) {
         return Math.toIntExact(usualMillis * requestMillis(brokers) / REQUEST_MILLIS);
+    }
+
+    /**
+     * Returns false if no Kafka is configured and nothing listens on the default address. That
+     * costs one local connection attempt, whereas Kafka's client would keep retrying.
+     */
+    public static boolean mayExist(Brokers brokers) {
+        if (brokers.configured()) {
+            return true;
+        }
+        ServerAddress server = ServerAddress.parse(brokers.bootstrap());
+        try (Socket socket = new Socket(server.host(), server.port())) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Prepares the bootstrap servers' host names for use during a DNS outage. */

@@ -165,10 +165,24 @@ final class Outbox {
         notifyAll();
     }
 
+    /** Returns the number of events that have been added since the queue was created. */
+    synchronized long added() {
+        return sequence;
+    }
+
+    /** Waits until more than this number of events have been added, or the queue is closed. */
+    synchronized void awaitMoreThan(long added) throws InterruptedException {
+        while (sequence <= added && !closed) {
+            wait();
+        }
+    }
+
     /** Drops the waiting observations, which would be stale by the time they could be sent. */
     synchronized void dropObservations() {
         dropped += observations.size();
         observations.clear();
+        // Nothing is deferred any more, so the next deferred event must wake a waiting thread.
+        flushDeferred();
     }
 
     synchronized int size() {

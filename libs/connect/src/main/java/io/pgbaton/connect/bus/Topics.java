@@ -68,6 +68,11 @@ public final class Topics {
      * few seconds.
      */
     public State ensure() {
+        if (!KafkaSettings.mayExist(brokers)) {
+            return new State.Unreachable(
+                    "kafka.bootstrap.servers is not set, and no broker listens on "
+                            + brokers.bootstrap());
+        }
         try {
             Admin admin = Admin.create(KafkaSettings.admin(brokers));
             try {

@@ -1,5 +1,6 @@
 package io.pgbaton.connect.dns;
 
+import io.pgbaton.connect.retry.Backoff;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -53,6 +54,8 @@ final class CachedName {
     private @Nullable UnknownHostException failure;
     private int running;
     private boolean started;
+    private final Backoff retries = new Backoff(PATIENCE, REFRESH_IN_USE);
+    private Duration refreshAfter = REFRESH_IN_USE;
     private long busySince;
     private long lastStart;
     private long lastEnd;
@@ -115,7 +118,7 @@ final class CachedName {
     }
 
     private void refreshInUse() {
-        refreshIfOlderThan(failure == null ? REFRESH_IN_USE : PATIENCE);
+        refreshIfOlderThan(refreshAfter);
     }
 
     private void refreshIfOlderThan(Duration age) {
@@ -153,6 +156,8 @@ final class CachedName {
             listener = onChange;
             resolved = List.copyOf(addresses);
             failure = null;
+            retries.reset();
+            refreshAfter = REFRESH_IN_USE;
             ended();
         }
         boolean changed = !Set.copyOf(before).equals(Set.copyOf(addresses));
@@ -170,6 +175,7 @@ final class CachedName {
         synchronized (this) {
             first = failure == null;
             failure = cause;
+            refreshAfter = retries.next();
             ended();
             used = usable();
         }

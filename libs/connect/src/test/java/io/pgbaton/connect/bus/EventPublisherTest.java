@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -153,7 +154,8 @@ class EventPublisherTest {
     }
 
     private EventPublisher start() {
-        return new EventPublisher("/pgbaton/test/a", this::producer, () -> topics, nanos::get);
+        return new EventPublisher(
+                "/pgbaton/test/a", this::producer, () -> topics, true, nanos::get);
     }
 
     private void restartWith(Topics.State state) {
@@ -184,5 +186,37 @@ class EventPublisherTest {
 
     private static Event event(String name) {
         return new AlertResolved("orders", name, "x", Instant.EPOCH);
+    }
+
+    @Test
+    void shouldTryAKafkaThatIsNotConfiguredAgainOnlyForANewEvent() {
+        // Given
+        AtomicLong attempts = new AtomicLong();
+        AtomicReference<Thread> sender = new AtomicReference<>();
+        publisher.close();
+        producers.clear();
+        publisher =
+                new EventPublisher(
+                        "/pgbaton/test/a",
+                        this::producer,
+                        () -> {
+                            sender.set(Thread.currentThread());
+                            return attempts.incrementAndGet() == 1
+                                    ? new Topics.State.Unreachable("refused")
+                                    : ALL_EXIST;
+                        },
+                        false,
+                        nanos::get);
+        await().until(
+                        sender::get,
+                        thread -> thread != null && thread.getState() == Thread.State.WAITING);
+        assertThat(attempts).hasValue(1);
+
+        // When
+        publisher.publish(event("n1"));
+
+        // Then
+        await().until(() -> !producers.isEmpty() && completeNext());
+        assertThat(attempts).hasValue(2);
     }
 }

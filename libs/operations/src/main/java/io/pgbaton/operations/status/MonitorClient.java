@@ -10,7 +10,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.URLEncoder;
 import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches the observations of health-monitors with {@code GET /observations}. */
@@ -33,6 +36,16 @@ public final class MonitorClient implements AutoCloseable {
 
     private final ServiceClient http;
 
+    /** The most busy clusters that a poll names, so that its URL stays short. */
+    private static final int MOST_BUSY = 30;
+
+    /**
+     * The coordinator that polls. A monitor probes and publishes less for its idle clusters.
+     *
+     * @param busy its clusters that are not idle
+     */
+    public record Poller(String coordinator, List<String> busy) {}
+
     /**
      * A health-monitor's response.
      *
@@ -41,6 +54,7 @@ public final class MonitorClient implements AutoCloseable {
      *     report one
      * @param overloaded whether the monitor gets too little CPU time to report timeouts; null if it
      *     does not measure that
+     * @param clusters the clusters to which the response is limited; null if it has all
      * @param nodes its newest observation of each node
      * @param pools its newest observation of each pool
      */
@@ -48,6 +62,7 @@ public final class MonitorClient implements AutoCloseable {
             @Nullable Instant at,
             @Nullable Long news,
             @Nullable Boolean overloaded,
+            @Nullable List<String> clusters,
             List<NodeObserved> nodes,
             List<PoolObserved> pools) {
 
@@ -79,16 +94,23 @@ public final class MonitorClient implements AutoCloseable {
      * Asynchronously requests a monitor's current observations. An invalid address fails the future
      * like any other error.
      */
-    public CompletableFuture<Answer> fetch(String address, Duration timeout) {
-        return get(address, "/observations", timeout);
+    public CompletableFuture<Answer> fetch(String address, Duration timeout, Poller poller) {
+        List<String> busy = poller.busy().size() > MOST_BUSY ? List.of("*") : poller.busy();
+        return get(
+                address,
+                timeout,
+                Stream.concat(
+                                Stream.of(parameter("coordinator", poller.coordinator())),
+                                busy.stream().map(cluster -> parameter("busy", cluster)))
+                        .toArray(String[]::new));
     }
 
     /**
-     * Asynchronously requests a monitor's observations, to be sent as soon as its count of changes
-     * exceeds {@code news}.
+     * Asynchronously requests a monitor's observations of the clusters that have changed, to be
+     * sent as soon as its count of changes exceeds {@code news}. An older monitor sends all.
      */
     public CompletableFuture<Answer> fetchAfter(String address, long news, Duration timeout) {
-        return get(address, "/observations?after=" + news, timeout);
+        return get(address, timeout, "after=" + news, "changed=true");
     }
 
     /**
@@ -97,21 +119,36 @@ public final class MonitorClient implements AutoCloseable {
      * @return each monitor's report, by address, in the order given
      */
     public Map<String, MonitorReport> fetch(List<String> addresses) {
+        return reports(addresses);
+    }
+
+    /** Queries all monitors like {@link #fetch(List)}, for one cluster. */
+    public Map<String, MonitorReport> fetchCluster(List<String> addresses, String cluster) {
+        return reports(addresses, parameter("cluster", cluster));
+    }
+
+    private Map<String, MonitorReport> reports(List<String> addresses, String... parameters) {
         Map<String, CompletableFuture<MonitorReport>> asked = new LinkedHashMap<>();
-        addresses.forEach(address -> asked.put(address, report(address)));
+        addresses.forEach(address -> asked.put(address, report(address, parameters)));
         Map<String, MonitorReport> answered = new LinkedHashMap<>();
         asked.forEach((address, report) -> answered.put(address, report.join()));
         return answered;
     }
 
-    private CompletableFuture<MonitorReport> report(String address) {
-        return fetch(address, PATIENCE)
+    private CompletableFuture<MonitorReport> report(String address, String... parameters) {
+        return get(address, PATIENCE, parameters)
                 .thenApply(answer -> new MonitorReport(answer.nodes(), answer.pools(), null))
                 .exceptionally(e -> MonitorReport.unanswered(why(e)));
     }
 
-    private CompletableFuture<Answer> get(String address, String path, Duration timeout) {
-        return http.get(address, path, timeout).thenApply(MonitorClient::read);
+    private CompletableFuture<Answer> get(String address, Duration timeout, String... parameters) {
+        String query = String.join("&", parameters);
+        return http.get(address, "/observations" + (query.isEmpty() ? "" : "?" + query), timeout)
+                .thenApply(MonitorClient::read);
+    }
+
+    private static String parameter(String name, String value) {
+        return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
     private static Answer read(byte[] body) {

@@ -35,8 +35,8 @@ public final class PgBouncerConsole implements Console {
 
     private static final Logger LOG = Logger.getLogger(PgBouncerConsole.class);
 
-    /** The timeout of a console command. A working console responds within milliseconds. */
-    static final Duration STATEMENT = Duration.ofMillis(500);
+    /** The timeout of a console command. It is generous, because a timeout costs a new login. */
+    static final Duration STATEMENT = Duration.ofSeconds(2);
 
     /**
      * The maximum number of connections for {@code PAUSE}. Up to this many databases get their own

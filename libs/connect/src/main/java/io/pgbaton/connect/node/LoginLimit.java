@@ -1,10 +1,6 @@
-package io.pgbaton.connect.retry;
+package io.pgbaton.connect.node;
 
 import io.pgbaton.cluster.access.NodeAddress;
-import io.pgbaton.connect.node.Login;
-import io.pgbaton.connect.node.NodeDialer;
-import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,10 @@
-package io.pgbaton.connect.retry;
+package io.pgbaton.connect.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
-import io.pgbaton.connect.node.Login;
-import io.pgbaton.connect.node.NodeDialer;
-import io.pgbaton.connect.node.NodeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

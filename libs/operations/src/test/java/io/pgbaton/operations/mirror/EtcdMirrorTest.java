@@ -1,4 +1,4 @@
-package io.pgbaton.gateway.store;
+package io.pgbaton.operations.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

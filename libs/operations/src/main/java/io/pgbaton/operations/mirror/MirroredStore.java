@@ -1,4 +1,4 @@
-package io.pgbaton.gateway.store;
+package io.pgbaton.operations.mirror;
 
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;

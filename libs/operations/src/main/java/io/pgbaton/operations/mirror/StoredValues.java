@@ -1,4 +1,4 @@
-package io.pgbaton.gateway.store;
+package io.pgbaton.operations.mirror;
 
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.FiringAlert;
@@ -16,7 +16,7 @@ final class StoredValues {
     private StoredValues() {}
 
     /**
-     * Checks the fields that the gateway uses, for the types that a cluster's own pods may write.
+     * Checks the fields that readers use, for the types that a cluster's own pods may write.
      *
      * @throws IllegalArgumentException if the value is null or lacks such a field
      */

@@ -1,4 +1,4 @@
-package io.pgbaton.gateway.store;
+package io.pgbaton.operations.mirror;
 
 import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Key;
@@ -10,8 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory cache of all of pgbaton's etcd keys, so that the load on etcd does not depend on the
- * number of clients. While etcd is unreachable, the cache keeps its last state and {@link
+ * An in-memory cache of pgbaton's etcd keys that a watch keeps current, so that periodic readers
+ * cause no load on etcd. While etcd is unreachable, the cache keeps its last state and {@link
  * #isReachable} returns false.
  */
 public final class EtcdMirror implements AutoCloseable {
@@ -29,12 +29,18 @@ public final class EtcdMirror implements AutoCloseable {
         }
     }
 
+    /** Creates a mirror of all keys. */
     public EtcdMirror(Store store) {
+        this(store, Key.ROOT);
+    }
+
+    /** Creates a mirror of the keys with this prefix. All other keys appear to be absent. */
+    public EtcdMirror(Store store, String prefix) {
         this.store = store;
         this.replica =
                 new EtcdCache(
                         store,
-                        Key.ROOT,
+                        prefix,
                         new EtcdCache.Listener() {
 
                             @Override
@@ -86,6 +92,14 @@ public final class EtcdMirror implements AutoCloseable {
     /** Returns a read-only {@link Store} that is backed by this cache. */
     public Store view() {
         return new MirroredStore(this, store, true);
+    }
+
+    /**
+     * Returns the {@link #view}, or etcd itself while the cache may be outdated, so that a read
+     * fails during an outage.
+     */
+    public Store viewIfCurrent() {
+        return replica.current() && replica.isReachable() ? view() : store;
     }
 
     /** Returns a {@link #view} that does not query the status of the etcd members. */

@@ -1,0 +1,92 @@
+package io.pgbaton.monitor.domain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DemandTest {
+
+    private static final int PROBES_PER_MINUTE = 240;
+
+    private final Demand demand = new Demand();
+    private long now;
+
+    @BeforeEach
+    void elect() {
+        demand.setDecider("orders", "c1");
+    }
+
+    @Test
+    void shouldPublishTwiceAMinuteWhileTheDeciderPolls() {
+        assertThat(publishedInAMinute("c1")).isEqualTo(2);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+    }
+
+    /** A coordinator of version 0.5.0 does not name itself. */
+    @Test
+    void shouldPublishEveryProbeUnlessTheDeciderIsKnownToPoll() {
+        assertThat(publishedInAMinute()).isEqualTo(PROBES_PER_MINUTE);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+    }
+
+    @Test
+    void shouldPublishEveryProbeWhileOnlyTheDeciderOfAnotherClusterPolls() {
+        demand.setDecider("carts", "c2");
+
+        assertThat(publishedInAMinute("c2")).isEqualTo(PROBES_PER_MINUTE);
+    }
+
+    @Test
+    void shouldPublishEveryProbeFiveSecondsAfterTheLastPoll() {
+        publishedInAMinute("c1");
+
+        assertThat(publishedInAMinute()).isGreaterThanOrEqualTo(PROBES_PER_MINUTE - 20);
+    }
+
+    @Test
+    void shouldPublishEveryProbeForANewDeciderThatCannotPoll() {
+        publishedInAMinute("c1");
+
+        demand.setDecider("orders", "c2");
+
+        assertThat(publishedInAMinute("c1")).isEqualTo(PROBES_PER_MINUTE);
+    }
+
+    @Test
+    void shouldNotCountAClusterAsIdleThatItsDeciderCallsBusy() {
+        demand.setDecider("carts", "c1");
+
+        demand.recordPoll("c1", Set.of("orders"), now);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+        assertThat(demand.isIdle("carts", now)).isTrue();
+
+        demand.recordPoll("c1", Set.of("*"), now);
+        assertThat(demand.isIdle("carts", now)).isFalse();
+    }
+
+    @Test
+    void shouldNotCountAClusterAsIdleSoonAfterADisturbance() {
+        publishedInAMinute("c1");
+
+        demand.recordDisturbance("orders", now);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+
+        publishedInAMinute("c1");
+        assertThat(demand.isIdle("orders", now)).isTrue();
+    }
+
+    private int publishedInAMinute(String... polling) {
+        int published = 0;
+        for (int probe = 0; probe < PROBES_PER_MINUTE; probe++) {
+            now += Duration.ofMinutes(1).toNanos() / PROBES_PER_MINUTE;
+            for (String coordinator : polling) {
+                demand.recordPoll(coordinator, Set.of(), now);
+            }
+            published += demand.claimPublication("orders", "pg1", now) ? 1 : 0;
+        }
+        return published;
+    }
+}
