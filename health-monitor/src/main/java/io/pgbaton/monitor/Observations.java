@@ -118,21 +118,22 @@ final class Observations {
         // rather than missed.
         long news = newsSignal.count();
         List<String> clusters = cluster == null ? null : List.of(cluster);
-        return new Newest(
-                vantage,
-                at,
-                news,
-                overloaded,
-                clusters,
-                of(nodes, clusters),
-                of(pools, clusters),
-                etcd);
+        return response(vantage, at, news, overloaded, clusters);
     }
 
     /** Returns the latest observations of the clusters that have changed since this counter. */
     Newest changedSince(String vantage, Instant at, boolean overloaded, long known) {
         long news = newsSignal.count();
         List<String> clusters = known < 0 || known > news ? null : newsSignal.changedSince(known);
+        return response(vantage, at, news, overloaded, clusters);
+    }
+
+    private Newest response(
+            String vantage,
+            Instant at,
+            long news,
+            boolean overloaded,
+            @Nullable List<String> clusters) {
         return new Newest(
                 vantage,
                 at,

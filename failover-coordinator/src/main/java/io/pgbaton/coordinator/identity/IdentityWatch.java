@@ -45,7 +45,7 @@ public final class IdentityWatch implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The interval of routine checks. They detect an address that now leads to another server while
+     * The interval of routine checks. They detect an address that now reaches another server while
      * all open sessions still work. A host name that resolves differently is checked at once.
      */
     private static final Duration ROUTINE = Duration.ofMinutes(1);
