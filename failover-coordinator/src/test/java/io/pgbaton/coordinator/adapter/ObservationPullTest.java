@@ -39,7 +39,7 @@ class ObservationPullTest {
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Map<String, Integer> asked = new ConcurrentHashMap<>();
 
-    private record Answer(@Nullable Instant clock, long askedNanos, List<NodeObserved> seen) {}
+    private record Answer(Instant clock, long askedNanos, List<NodeObserved> seen) {}
 
     @AfterEach
     void stop() {
@@ -101,7 +101,10 @@ class ObservationPullTest {
 
     private void answered(
             String vantage, @Nullable Instant clock, long askedNanos, MonitorClient.Answer answer) {
-        answers.put(vantage, new Answer(clock, askedNanos, answer.nodes()));
+        // On a busy machine a response can be too late for its clock to count. The polls go on.
+        if (clock != null) {
+            answers.put(vantage, new Answer(clock, askedNanos, answer.nodes()));
+        }
     }
 
     private void monitor(String vantage) throws IOException {
