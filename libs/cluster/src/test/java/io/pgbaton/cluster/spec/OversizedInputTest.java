@@ -1,8 +1,12 @@
 package io.pgbaton.cluster.spec;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,9 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests files that are within the size limit, but whose structure could make a parser run for
- * minutes or hours. Each is rejected in about a second; the timeout only stops a runaway parser.
+ * minutes or hours. Each is rejected in about a second. The limit counts CPU time, because unit
+ * tests can get almost none while a lab runs.
  */
-@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OversizedInputTest {
 
     private static final String GOOD = ClusterFiles.text(3, "pg%d", "10.0.0.%d", "");
@@ -57,9 +62,14 @@ class OversizedInputTest {
     @ParameterizedTest
     @MethodSource("files")
     void shouldRefuse(String yaml, String reason) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
+
         assertThatThrownBy(() -> readAsApplyDoes(yaml))
                 .isInstanceOf(InvalidSpec.class)
                 .hasMessageContaining(reason);
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - before))
+                .isLessThan(Duration.ofSeconds(30));
     }
 
     private static void readAsApplyDoes(String yaml) {
