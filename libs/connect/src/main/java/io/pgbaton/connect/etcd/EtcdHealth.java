@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes the etcd members with a small read, so that their state is known before a request needs it
  * and a recovered member is used again. The preferred member and failing members are probed in
- * every round, the others less often.
+ * every round, the others less often. A slow member gets one probe at a time.
  */
 final class EtcdHealth implements AutoCloseable {
 
@@ -80,8 +80,9 @@ final class EtcdHealth implements AutoCloseable {
         for (int look = 0; running; look++) {
             EtcdMember first = members.inOrder().getFirst();
             for (EtcdMember member : members.all()) {
-                member.reconnectIfFailing(Duration.ofSeconds(2));
-                if (look % ALL == 0 || member == first || member.failure() != null) {
+                member.reconnectIfFailing();
+                boolean due = look % ALL == 0 || member == first || member.failure() != null;
+                if (due && !member.isProbing()) {
                     ask(member)
                             .whenComplete((done, failure) -> probeOthersOnFailure(member, failure));
                 }
@@ -110,6 +111,7 @@ final class EtcdHealth implements AutoCloseable {
         if (failure != null) {
             members.all().stream()
                     .filter(member -> member != asked && member.failure() == null)
+                    .filter(member -> !member.isProbing())
                     .forEach(member -> ask(member).thenAccept(done -> {}));
         }
     }

@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -30,11 +31,12 @@ final class EtcdMember {
     private final @Nullable EtcdLogin login;
     private final EtcdTimings timings;
     private final QuorumLatency quorumLatency = new QuorumLatency();
+    private final ReconnectSchedule reconnects = new ReconnectSchedule(System.nanoTime());
     private volatile @Nullable CallFailed failure;
     private volatile @Nullable String refusal;
+    private volatile @Nullable CompletableFuture<?> latestProbe;
     private volatile long failingSince;
     private volatile long answeredCallAt = System.nanoTime();
-    private volatile long renewedAt = System.nanoTime();
     private volatile long roundTrip = Long.MAX_VALUE;
 
     EtcdMember(Endpoint endpoint, EtcdAccess access, EtcdTimings timings) {
@@ -67,6 +69,7 @@ final class EtcdMember {
      */
     <Q, A> CompletableFuture<A> probe(MethodDescriptor<Q, A> method, Q request) {
         Answer<A> answer = new Answer<>();
+        latestProbe = answer.future;
         ClientCalls.asyncUnaryCall(
                 channel.newCall(
                         method,
@@ -79,6 +82,12 @@ final class EtcdMember {
                     quorumLatency.addSample(Duration.ofNanos(System.nanoTime() - answer.asked));
                     return answered;
                 });
+    }
+
+    /** Returns whether a probe is waiting for its response on the current connection. */
+    boolean isProbing() {
+        CompletableFuture<?> probe = latestProbe;
+        return probe != null && !probe.isDone();
     }
 
     /** Renews a lease once. The TTL in the response is zero if the lease no longer exists. */
@@ -162,20 +171,19 @@ final class EtcdMember {
     }
 
     /**
-     * Forces a reconnect to a member that has been failing for at least {@code patience}. gRPC's
-     * own backoff grows to two minutes, and a connection whose packets are dropped stays open until
-     * TCP times out.
+     * Forces a reconnect to a failing member, if one is due. gRPC's own backoff grows to two
+     * minutes, and a connection whose packets are dropped stays open until TCP times out.
      */
-    void reconnectIfFailing(Duration patience) {
+    synchronized void reconnectIfFailing() {
         CallFailed last = failure;
-        long now = System.nanoTime();
-        if (last == null
-                || now - failingSince < patience.toNanos()
-                || now - renewedAt < patience.toNanos()) {
+        if (last == null || last.cameFromEtcd()) {
             return;
         }
-        renewedAt = now;
-        if (!last.cameFromEtcd()) {
+        ConnectivityState state = channel.getState(false);
+        boolean connected =
+                state == ConnectivityState.READY || state == ConnectivityState.CONNECTING;
+        if (reconnects.tryReconnect(System.nanoTime(), failingSince, connected)) {
+            latestProbe = null;
             channel.enterIdle();
             channel.resetConnectBackoff();
             channel.getState(true);
