@@ -61,7 +61,7 @@ class CertificateRenewal {
         String told = "";
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                ServerPair found = ServerPair.read(certificate, key);
+                ServerPair found = ServerPair.reread(certificate, key, shown);
                 if (shown != null && !found.equals(shown)) {
                     show();
                 }

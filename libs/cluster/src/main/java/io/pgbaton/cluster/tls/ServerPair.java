@@ -7,6 +7,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server's certificate chain and the matching private key. The match is verified on reading,
@@ -27,8 +28,17 @@ public record ServerPair(List<X509Certificate> chain, PrivateKey key) {
      *     file and the reason
      */
     public static ServerPair read(Path certificate, Path key) {
+        return reread(certificate, key, null);
+    }
+
+    /**
+     * Reads the files like {@link #read}, but skips the costly check if they have not changed.
+     *
+     * @param previous the result of the last successful read, if there was one
+     */
+    public static ServerPair reread(Path certificate, Path key, @Nullable ServerPair previous) {
         ServerPair pair = new ServerPair(PemFile.certificates(certificate), PemFile.key(key));
-        if (!pair.fits()) {
+        if (!pair.equals(previous) && !pair.fits()) {
             throw new UnusablePem(key, "does not match the certificate in " + certificate);
         }
         return pair;

@@ -25,7 +25,7 @@ class ServerPairTest {
         // Then
         assertThat(read).isEqualTo(ServerPair.read(certificate, key)).hasToString("CN=own");
         assertThatExceptionOfType(UnusablePem.class)
-                .isThrownBy(() -> ServerPair.read(certificate, other))
+                .isThrownBy(() -> ServerPair.reread(certificate, other, read))
                 .withMessage(other + " does not match the certificate in " + certificate);
     }
 }
