@@ -13,7 +13,7 @@ import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Registration;
 import io.pgbaton.connect.bus.EventFollower;
 import io.pgbaton.connect.bus.EventPublisher;
-import io.pgbaton.connect.bus.Topics;
+import io.pgbaton.connect.bus.TopicCheck;
 import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.postgres.PgDialer;
@@ -49,7 +49,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +68,6 @@ import org.jspecify.annotations.Nullable;
 public class Coordinator {
 
     private static final Logger LOG = Logger.getLogger(Coordinator.class);
-    private static final Duration MONITOR_CONNECT = Duration.ofMillis(500);
 
     private final Map<String, DeciderElection> elections = new ConcurrentHashMap<>();
     private final Map<String, EvidenceFeed> evidence = new ConcurrentHashMap<>();
@@ -133,13 +131,13 @@ public class Coordinator {
                         publisher,
                         brokers.configured(),
                         () -> !decidedClusters().isEmpty(),
-                        new Topics(brokers)::ensure);
+                        new TopicCheck(brokers));
         this.feed = new ClusterFeed(store, ClusterHosts.cachingListener(this::seen));
         this.mirror = new EtcdMirror(store);
         this.oldCopies = new EtcdDataLossMarker(store, instance, Clock.systemUTC());
         feed.onLoss(this::handleEtcdDataLoss);
         MonitorDirectory monitors = new MonitorDirectory(store);
-        this.asking = new MonitorClient(HttpAccess.of(http), MONITOR_CONNECT);
+        this.asking = new MonitorClient(HttpAccess.of(http));
         this.pull =
                 new ObservationPull(
                         monitors,

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.adapter;
 
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.bus.TopicCheck;
 import io.pgbaton.connect.bus.Topics;
 import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.events.Event;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -24,7 +24,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
 
     private final EventPublisher publisher;
     private final BooleanSupplier wanted;
-    private final Supplier<Topics.State> topics;
+    private final TopicCheck topics;
     private final Thread thread;
     private final boolean named;
     private volatile Optional<String> trouble = Optional.empty();
@@ -35,14 +35,10 @@ public final class KafkaSink implements EventSink, AutoCloseable {
      * @param named whether Kafka's address is configured explicitly; if not, Kafka is checked only
      *     after it has accepted an event
      * @param wanted whether the check is currently needed
-     * @param topics checks the topics, and creates or configures them if necessary; may take
-     *     several seconds
+     * @param topics the check, which this sink closes
      */
     public KafkaSink(
-            EventPublisher publisher,
-            boolean named,
-            BooleanSupplier wanted,
-            Supplier<Topics.State> topics) {
+            EventPublisher publisher, boolean named, BooleanSupplier wanted, TopicCheck topics) {
         this.publisher = publisher;
         this.named = named;
         this.wanted = wanted;
@@ -53,10 +49,13 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     private void run() {
         while (!Thread.currentThread().isInterrupted()) {
             if (isExpected() && wanted.getAsBoolean()) {
-                trouble = alertText(topics.get());
+                trouble = alertText(topics.run());
+            } else {
+                topics.close();
             }
             LockSupport.parkNanos(AlertClock.toRealTime(EVERY).toNanos());
         }
+        topics.close();
     }
 
     /** Returns whether this installation has a Kafka. */

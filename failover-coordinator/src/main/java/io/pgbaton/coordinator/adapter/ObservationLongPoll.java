@@ -21,8 +21,8 @@ public final class ObservationLongPoll implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(ObservationLongPoll.class);
     private static final Duration EVERY = Duration.ofMillis(250);
 
-    /** The request timeout, which is longer than a monitor keeps a long poll open. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** A monitor keeps a long poll open for 2 s, and may then be as late as with any other poll. */
+    private static final Duration TIMEOUT = ObservationPull.TIMEOUT.plusSeconds(2);
 
     /** The pause between two requests, so that a burst of changes arrives in one response. */
     private static final Duration BREATH = Duration.ofMillis(5);

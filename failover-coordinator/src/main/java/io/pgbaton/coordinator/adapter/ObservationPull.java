@@ -27,7 +27,7 @@ public final class ObservationPull implements AutoCloseable {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
     /** A timeout closes the connection, and a new one costs a starved monitor a TLS handshake. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * The clock in a later response is too imprecise: it would make fresh observations seem old.

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.connect.bus.EventFollower;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.bus.TopicCheck;
 import io.pgbaton.connect.bus.Topics;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Event;
@@ -126,6 +127,25 @@ class KafkaTopicsIT {
         // Then
         assertThat(setting(Topic.ALERTS, "retention.ms")).isEqualTo("2592000000");
         assertThat(setting(Topic.OBSERVATIONS, "retention.ms")).isEqualTo("600000");
+    }
+
+    @Test
+    void shouldNoticeAnOutageAndItsEndWithAKeptClient() throws Exception {
+        // Given
+        grantAsTheManualSays();
+        Topics.State healthy = new Topics.State.Checked(Map.of());
+        try (TopicCheck check = new TopicCheck(brokers)) {
+            await().atMost(SOON).until(check::run, healthy::equals);
+
+            // When
+            lab.kill(BROKER);
+            Topics.State during = check.run();
+            lab.start(BROKER);
+
+            // Then
+            assertThat(during).isInstanceOf(Topics.State.Unreachable.class);
+            await().atMost(SOON).until(check::run, healthy::equals);
+        }
     }
 
     @Test

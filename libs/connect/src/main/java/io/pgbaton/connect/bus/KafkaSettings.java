@@ -139,9 +139,10 @@ public final class KafkaSettings {
         settings.put(
                 CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG,
                 scaled(brokers, 500));
+        // The timeout includes the TLS handshake, and doubles after each failure up to this limit.
         settings.put(
                 CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG,
-                requestMillis(brokers));
+                scaled(brokers, 4_000));
         settings.put(CommonClientConfigs.METADATA_RECOVERY_STRATEGY_CONFIG, "none");
         settings.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
         return settings;

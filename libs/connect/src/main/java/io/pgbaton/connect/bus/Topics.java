@@ -2,7 +2,6 @@ package io.pgbaton.connect.bus;
 
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.events.Topic;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -68,24 +67,12 @@ public final class Topics {
      * few seconds.
      */
     public State ensure() {
-        if (!KafkaSettings.mayExist(brokers)) {
-            return new State.Unreachable(
-                    "kafka.bootstrap.servers is not set, and no broker listens on "
-                            + brokers.bootstrap());
-        }
-        try {
-            Admin admin = Admin.create(KafkaSettings.admin(brokers));
-            try {
-                return ensure(admin);
-            } finally {
-                admin.close(Duration.ZERO);
-            }
-        } catch (KafkaException e) {
-            return new State.Unreachable(KafkaFailures.of(e));
+        try (TopicCheck check = new TopicCheck(brokers, this)) {
+            return check.run();
         }
     }
 
-    private State ensure(Admin admin) {
+    State ensure(Admin admin) {
         var described =
                 admin.describeTopics(Arrays.stream(Topic.values()).map(Topic::kafkaName).toList())
                         .topicNameValues();

@@ -74,20 +74,13 @@ public final class MonitorClient implements AutoCloseable {
     }
 
     /**
-     * Creates a client whose connect timeout equals the response timeout of {@link #fetch(List)}.
-     */
-    public MonitorClient(HttpAccess access) {
-        this(access, PATIENCE);
-    }
-
-    /**
-     * Creates a client without opening any connection.
+     * Creates a client without opening any connection. The connect timeout is long, because it
+     * includes the TLS handshake, which a busy monitor could otherwise never finish.
      *
      * @param access the credentials and TLS settings for the monitors
-     * @param connect the connect timeout
      */
-    public MonitorClient(HttpAccess access, Duration connect) {
-        this.http = new ServiceClient(access, connect);
+    public MonitorClient(HttpAccess access) {
+        this.http = new ServiceClient(access, PATIENCE);
     }
 
     /**
