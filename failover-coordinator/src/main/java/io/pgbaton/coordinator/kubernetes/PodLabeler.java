@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -87,14 +88,14 @@ public final class PodLabeler implements AutoCloseable {
             try {
                 label(node, moving);
             } catch (IOException e) {
-                trouble = String.valueOf(e.getMessage());
+                trouble = reason(e);
             }
         }
         try {
             pools.reconcile(spec, topology.epoch());
             warnOfSharedHosts(spec);
         } catch (IOException e) {
-            trouble = String.valueOf(e.getMessage());
+            trouble = reason(e);
         }
         tell(trouble);
     }
@@ -165,5 +166,9 @@ public final class PodLabeler implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
+    }
+
+    private static String reason(IOException e) {
+        return Objects.requireNonNullElse(e.getMessage(), "the Kubernetes API did not respond");
     }
 }
