@@ -73,6 +73,9 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
             run = null;
         } else {
             write(to);
+            if (run == null) {
+                return context.nextAfterTimeout(cadence);
+            }
         }
         return cadence.nextTick(context.clock().nanos());
     }

@@ -57,6 +57,9 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
             run = null;
         } else if (isDue(to)) {
             logIn(to);
+            if (run == null) {
+                return context.nextAfterTimeout(cadence);
+            }
         }
         return cadence.nextTick(context.clock().nanos());
     }

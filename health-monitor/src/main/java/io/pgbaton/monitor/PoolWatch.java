@@ -84,6 +84,9 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                 && !Thread.currentThread().isInterrupted()) {
             context.report(logins == null ? seen : logins.addTo(seen));
         }
+        if (timedOut) {
+            return context.nextAfterTimeout(cadence);
+        }
         long next = cadence.nextTick(clock.nanos());
         return context.isIdle(cluster) ? cadence.nextTick(next) : next;
     }

@@ -8,6 +8,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.Background;
+import io.pgbaton.monitor.domain.Cadence;
 import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.SignificantChange;
 import java.time.Duration;
@@ -31,12 +32,20 @@ record WatchContext(
     WatchContext withIdentityCheck(Supplier<@Nullable KnownServers> servers) {
         return new WatchContext(
                 settings,
-                new IdentifyingDialer(dialer, servers),
+                new UnidentifiedBackoff(
+                        new IdentifyingDialer(dialer, servers),
+                        servers,
+                        node -> isPrimary(servers.get(), node),
+                        clock::nanos),
                 clock,
                 background,
                 observations,
                 publisher,
                 measures);
+    }
+
+    private static boolean isPrimary(@Nullable KnownServers known, String node) {
+        return known != null && known.topology().primary().equals(node);
     }
 
     /** Publishes the result of a probe, and records it in the metrics. */
@@ -74,6 +83,15 @@ record WatchContext(
             publishUnchanged(seen, "pool " + seen.pool());
         }
         measures.poolChecked(seen);
+    }
+
+    /**
+     * Returns when a check other than a probe runs again after a timeout. It then needs a new
+     * login, which an overloaded monitor postpones.
+     */
+    long nextAfterTimeout(Cadence cadence) {
+        long pause = clock.overloaded() ? WatchSettings.OVERLOAD_PAUSE.toNanos() : 0;
+        return cadence.nextTick(clock.nanos() + pause);
     }
 
     /** Returns whether a cluster's standbys and pools may be checked less often. */

@@ -35,6 +35,9 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
     /** The interval between tests for free disk space while they succeed. */
     static final Duration SPACE_TESTS = Duration.ofSeconds(25);
 
+    /** The pause of a check after a timeout that the monitor's own overload has caused. */
+    static final Duration OVERLOAD_PAUSE = Duration.ofSeconds(5);
+
     private static final Duration POOL_TIMEOUT = Duration.ofSeconds(2);
 
     /** The timeout of a test login. Clients would not wait longer either. */

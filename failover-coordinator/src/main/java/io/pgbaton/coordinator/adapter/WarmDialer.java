@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WarmDialer implements NodeDialer, AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /** Nothing waits for these logins, and a timeout would only cost another one. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofSeconds(8);
@@ -88,7 +89,8 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         } catch (NodeException e) {
             // A failure is reported when the connection is needed. A server that is down is tried
             // again at once, because that is how a restarted one gets identified.
-            if (e.kind() == NodeException.Kind.SILENT) {
+            if (e.kind() == NodeException.Kind.SILENT
+                    || e.kind() == NodeException.Kind.UNIDENTIFIED) {
                 since.postpone(
                         kept,
                         retries.computeIfAbsent(kept, _ -> new Backoff(FIRST_RETRY, LAST_RETRY))

@@ -15,6 +15,7 @@ import io.pgbaton.coordinator.adapter.WarmDialer;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.NodePods;
+import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.identity.RouteWatch;
 import io.pgbaton.coordinator.journal.JournalStore;
@@ -161,9 +162,24 @@ final class Term implements Runnable {
 
     private Duration tick() {
         if (!calm) {
-            return TICK;
+            return awaitsEvidence() ? CALM_TICK : TICK;
         }
         return decider.evidence().isIdle() ? IDLE_TICK : CALM_TICK;
+    }
+
+    /**
+     * Returns whether only new observations, which wake the decider, can lead to a verdict. That is
+     * typical of an overload, which frequent rounds would add to.
+     */
+    private boolean awaitsEvidence() {
+        ClusterSpec spec = decider.view().map(ClusterView::spec).orElse(null);
+        Topology topology = book.topology().orElse(null);
+        return spec != null
+                && spec.sites() == null
+                && topology != null
+                && book.openJournal().isEmpty()
+                && decider.evidence().snapshot().of(topology.primary()).values().stream()
+                        .noneMatch(AgedObservation::fresh);
     }
 
     /**

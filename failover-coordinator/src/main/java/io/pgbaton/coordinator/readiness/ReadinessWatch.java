@@ -83,11 +83,20 @@ public final class ReadinessWatch {
      * @param fitness the node's last reported state, or null if it has never responded
      * @param tried the defects that the last rehearsal found on the node
      * @param missed the number of checks that the node has not answered since
+     * @param stopped whether the last check failed in another way than by a timeout
      */
-    private record Seen(@Nullable NodeFitness fitness, List<ReadinessFinding> tried, int missed) {
+    private record Seen(
+            @Nullable NodeFitness fitness,
+            List<ReadinessFinding> tried,
+            int missed,
+            boolean stopped) {
+
+        Seen(@Nullable NodeFitness fitness, List<ReadinessFinding> tried) {
+            this(fitness, tried, 0, false);
+        }
 
         Seen refusing(ReadinessFinding defect) {
-            return new Seen(fitness, List.of(defect), 0);
+            return new Seen(fitness, List.of(defect));
         }
 
         boolean lacksRights() {
@@ -98,12 +107,12 @@ public final class ReadinessWatch {
          * Records another missed check. The findings about the node's configuration files are kept,
          * because they may be the reason why it is down.
          */
-        Seen missedAgain() {
+        Seen missedAgain(NodeException cause) {
             NodeFitness known = fitness;
             if (known != null && missed >= GONE) {
                 known = known.asUnreachable();
             }
-            return new Seen(known, tried, missed + 1);
+            return new Seen(known, tried, missed + 1, cause.kind() != NodeException.Kind.SILENT);
         }
     }
 
@@ -202,21 +211,15 @@ public final class ReadinessWatch {
                         .and(across.findDifferences(answering, primary, awaited));
         Readiness before = last.readiness();
         tell(before, found);
-        last =
-                new Found(
-                        found,
-                        logins,
-                        began,
-                        interval(before, found, answering.size() == spec.nodes().size()));
+        last = new Found(found, logins, began, interval(before, found));
         wanted = false;
     }
 
     /**
-     * Returns the time until the next check, which grows while a problem lasts.
-     *
-     * @param complete whether all nodes have responded
+     * Returns the time until the next check, which grows while a problem lasts. A timeout does not
+     * shorten it, because more logins would prolong an overload.
      */
-    private Duration interval(Readiness before, Readiness found, boolean complete) {
+    private Duration interval(Readiness before, Readiness found) {
         if (!found.defects().isEmpty()) {
             return confirmations.next();
         }
@@ -224,7 +227,7 @@ public final class ReadinessWatch {
             return SOON;
         }
         confirmations.reset();
-        return complete ? EVERY : WHILE_UNWELL;
+        return seen.values().stream().anyMatch(Seen::stopped) ? WHILE_UNWELL : EVERY;
     }
 
     private void tell(Readiness before, Readiness found) {
@@ -249,22 +252,22 @@ public final class ReadinessWatch {
             @Nullable Seen before,
             Rehearsal rehearsal,
             Map<String, NodeProfile> answering) {
-        Seen known = before == null ? new Seen(null, List.of(), 0) : before;
+        Seen known = before == null ? new Seen(null, List.of()) : before;
         try {
             NodeFitness fitness = reader.read(dialer, context.spec(), node);
             answering.put(node.name(), fitness.profile());
-            known = new Seen(fitness, known.tried(), 0);
+            known = new Seen(fitness, known.tried());
             // Skip the rehearsal if privileges are missing: its failure is already known.
             List<ReadinessFinding> tried =
                     known.lacksRights()
                             ? List.of()
                             : rehearsal.rehearse(node.name()).orElse(known.tried());
-            return new Seen(known.fitness(), tried, 0);
+            return new Seen(known.fitness(), tried);
         } catch (NodeException e) {
             return switch (e.kind()) {
                 case REJECTED, NOT_DIALLED -> known.refusing(shut(node.name(), e));
                 case SQL -> known.refusing(rehearsal.rejectionDefect(node.name(), e));
-                default -> known.missedAgain();
+                default -> known.missedAgain(e);
             };
         }
     }

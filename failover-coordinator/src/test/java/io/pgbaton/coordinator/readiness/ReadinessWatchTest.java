@@ -97,9 +97,20 @@ class ReadinessWatchTest {
     }
 
     @Test
-    void shouldCheckEveryHalfMinuteWhileANodeDoesNotRespond() {
+    void shouldNotCheckSoonerAfterATimeout() {
         // Given
         failure = NodeException.Kind.SILENT;
+        watch.check(MINE, "pg1");
+
+        // Then
+        assertThat(dueAfter(Duration.ofSeconds(119))).isFalse();
+        assertThat(dueAfter(Duration.ofSeconds(1))).isTrue();
+    }
+
+    @Test
+    void shouldCheckEveryHalfMinuteWhileANodeIsStopped() {
+        // Given
+        failure = NodeException.Kind.REFUSED;
         watch.check(MINE, "pg1");
 
         // Then

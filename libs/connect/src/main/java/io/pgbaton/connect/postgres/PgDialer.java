@@ -56,6 +56,7 @@ public final class PgDialer implements NodeDialer {
     private final Vertx vertx;
     private final NetClient pings;
     private final UnfinishedLogins unfinished;
+    private final Duration patience;
     private final AuthMethodHistory knownLogins = new AuthMethodHistory();
 
     /** The servers that are known to accept only encrypted connections. */
@@ -63,6 +64,7 @@ public final class PgDialer implements NodeDialer {
 
     /**
      * Creates a dialer that uses the event loops of the given Vert.x instance, without owning it.
+     * Each session's login begins after the call, which a check of reloaded settings relies on.
      */
     public PgDialer(Vertx vertx) {
         this(vertx, Duration.ZERO);
@@ -79,7 +81,8 @@ public final class PgDialer implements NodeDialer {
     public PgDialer(Vertx vertx, Duration patience) {
         SaltedPasswords.installCache();
         this.vertx = vertx;
-        this.unfinished = new UnfinishedLogins(vertx, patience);
+        this.patience = patience;
+        this.unfinished = new UnfinishedLogins(vertx);
         this.pings =
                 vertx.createNetClient(
                         new NetClientOptions()
@@ -140,13 +143,19 @@ public final class PgDialer implements NodeDialer {
             throws NodeException {
         Wanted wanted = new Wanted(address, login, demanded);
         Attempt attempt = unfinished.take(wanted).orElse(null);
+        Duration left = timeout;
+        if (attempt != null && patience.isZero()) {
+            left = awaitEnd(address, attempt, timeout);
+            attempt = null;
+        }
         if (attempt == null) {
-            attempt = begin(address, login, timeout, demanded);
+            attempt = begin(wanted, left, life(timeout));
         }
         boolean taken = false;
         try {
-            PgConnection connection = await(address, attempt.answer(), timeout);
+            PgConnection connection = await(address, attempt.answer(), left);
             taken = true;
+            attempt.finish();
             return new PgSession(address, connection);
         } catch (NodeException e) {
             String flaw = attempt.tls().certificateProblem();
@@ -157,23 +166,48 @@ public final class PgDialer implements NodeDialer {
             throw new NodeException(NodeException.Kind.REJECTED, null, address + " " + flaw, e);
         } finally {
             if (!taken) {
-                unfinished.park(wanted, attempt);
+                unfinished.park(attempt);
             }
         }
     }
 
-    private Attempt begin(NodeAddress address, Login login, Duration timeout, boolean demanded)
+    /** Waits for an earlier caller's login to end, and returns what is left of the timeout. */
+    private Duration awaitEnd(NodeAddress address, Attempt earlier, Duration timeout)
             throws NodeException {
-        ClientTls tls = new ClientTls(login.role().encryption(), demanded);
+        long began = System.nanoTime();
+        try {
+            await(address, earlier.over(), timeout);
+        } catch (NodeException e) {
+            unfinished.park(earlier);
+            throw e;
+        }
+        unfinished.discard(earlier);
+        return timeout.minusNanos(Math.min(timeout.toNanos(), System.nanoTime() - began));
+    }
+
+    /**
+     * Returns how long a login is kept. Without patience, it outlives its caller only if the event
+     * loop was behind for more than a quarter of the timeout.
+     */
+    private Duration life(Duration timeout) {
+        return timeout.compareTo(patience) < 0 ? patience : timeout.minus(timeout.dividedBy(4));
+    }
+
+    private Attempt begin(Wanted wanted, Duration timeout, Duration life) throws NodeException {
+        NodeAddress address = wanted.address();
+        Login login = wanted.login();
+        ClientTls tls = new ClientTls(login.role().encryption(), wanted.demanded());
         PgConnectOptions options = options(address, login, timeout);
         tls.set(options);
         // No impostor can answer at a loopback address.
         boolean known = login.role().encryption().verifies() || Hosts.loopback(address.host());
-        return Attempt.begin(
+        return unfinished.begin(
+                wanted,
                 tls,
                 known
                         ? PgConnection.connect(vertx, options)
-                        : UnverifiedServers.connect(vertx, options, knownLogins));
+                        : UnverifiedServers.connect(vertx, options, knownLogins),
+                life);
     }
 
     /** The key that identifies a login, so that a later caller can resume an unfinished one. */

@@ -212,6 +212,10 @@ final class PgSession implements Session {
         }
     }
 
+    static boolean isConnected(PgConnection connection) {
+        return socket(connection).channelHandlerContext().channel().isActive();
+    }
+
     /** Returns the connection's socket. This is the only method here that uses Vert.x internals. */
     private static NetSocketInternal socket(PgConnection connection) {
         return ((SocketConnectionBase) ((SqlConnectionInternal) connection).unwrap()).socket();

@@ -11,6 +11,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +112,46 @@ class PgDialerTest {
         // Then
         assertThat(told).extracting(NodeException::kind).containsOnly(NodeException.Kind.SILENT);
         await().untilAsserted(() -> assertThat(logins).hasValue(1));
+    }
+
+    /**
+     * Each further login would add a TLS handshake to the work that the event loop is behind with.
+     */
+    @Test
+    void shouldBeginNoFurtherLoginWhileItsOwnEventLoopIsBehind() throws Exception {
+        // Given
+        Path file = Files.writeString(folder.resolve("control"), "secret\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        AtomicInteger logins = new AtomicInteger();
+        NetServer server =
+                listening(
+                        socket -> {
+                            logins.incrementAndGet();
+                            socket.handler(request -> answer(socket, request));
+                        });
+        NodeAddress address = new NodeAddress("pg1", "127.0.0.1", server.actualPort());
+        Login login = new Login(new Role("pgbaton", file), "postgres", "a test", false);
+        Vertx starved = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
+        try {
+            PgDialer dialer = new PgDialer(starved);
+            starved.runOnContext(_ -> caughtUp.join());
+
+            // When
+            List<NodeException> told =
+                    Stream.generate(() -> dial(dialer, address, file)).limit(4).toList();
+            caughtUp.complete(true);
+            dialer.connect(address, login, Duration.ofMinutes(5)).close();
+
+            // Then: the last caller got a login of its own
+            assertThat(told)
+                    .extracting(NodeException::kind)
+                    .containsOnly(NodeException.Kind.SILENT);
+            await().untilAsserted(() -> assertThat(logins).hasValue(2));
+        } finally {
+            caughtUp.complete(true);
+            starved.close();
+        }
     }
 
     /** Without a limit, the rows of an endless result would use up all memory. */
