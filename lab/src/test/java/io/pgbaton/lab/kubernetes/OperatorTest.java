@@ -19,12 +19,7 @@ class OperatorTest {
 
     @BeforeAll
     static void install() {
-        ChartRelease.helm(
-                "upgrade",
-                "--install",
-                // The failovers of one test must count together, however slow the machine is.
-                "--set=coordinator.env.PGBATON_FLEET_WINDOW=5m",
-                "--set=gateway.replicas=1");
+        ChartRelease.helm("upgrade", "--install");
         SYSTEM.run("label", "namespace", SYSTEM.namespace(), ResourceCluster.RESTRICTED);
     }
 
