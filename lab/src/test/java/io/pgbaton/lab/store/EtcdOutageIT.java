@@ -2,15 +2,25 @@ package io.pgbaton.lab.store;
 
 import static io.pgbaton.lab.store.EtcdLab.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.etcd.EtcdStore;
+import io.pgbaton.connect.http.BoundedHttp;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +30,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class EtcdOutageIT {
 
     @RegisterExtension private static final EtcdLab ETCD = new EtcdLab();
+
+    private static final int CALLERS = 40;
+    private static final int READS = 5;
 
     private final EtcdStore store = ETCD.connect();
     private final String cluster = ETCD.cluster();
@@ -98,6 +111,58 @@ class EtcdOutageIT {
         ETCD.lab().healAll();
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(store.health().unreachable()).isEmpty());
+    }
+
+    /** A member that is short of CPU time elects no leader while it is busy rejecting requests. */
+    @Test
+    void shouldSendFewRequestsToAMemberWithoutALeaderAndResumeItsWatches() throws Exception {
+        // Given
+        Set<Integer> notified = ConcurrentHashMap.newKeySet();
+        List<AutoCloseable> watches =
+                IntStream.range(0, CALLERS)
+                        .mapToObj(i -> store.watch(hold.path(), 1, _ -> notified.add(i), () -> {}))
+                        .toList();
+        List<String> victims = List.of("etcd2", "etcd3");
+        victims.forEach(ETCD.lab()::kill);
+        await().atMost(SOON).until(() -> !store.health().quorum());
+        long reads = requestsToFirstMember("unary");
+        long opened = requestsToFirstMember("stream");
+
+        // When
+        try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, CALLERS).forEach(_ -> callers.execute(this::failToReadRepeatedly));
+        }
+
+        // Then
+        assertThat(requestsToFirstMember("unary") - reads).isBetween(1L, (long) CALLERS * READS);
+        assertThat(requestsToFirstMember("stream") - opened).isLessThan(CALLERS * 15L);
+        victims.forEach(ETCD.lab()::start);
+        try (Writer _ = new Writer(store, hold)) {
+            await().atMost(SOON).until(() -> notified.size() == CALLERS);
+        }
+        for (AutoCloseable watch : watches) {
+            watch.close();
+        }
+    }
+
+    private void failToReadRepeatedly() {
+        for (int read = 0; read < READS; read++) {
+            assertThatThrownBy(() -> store.get(hold)).isInstanceOf(StoreUnavailable.class);
+        }
+    }
+
+    private static long requestsToFirstMember(String type) throws Exception {
+        String url = ETCD.lab().etcdEndpoints().split(",", 2)[0] + "/metrics";
+        try (BoundedHttp http = new BoundedHttp(SSLContext.getDefault(), SOON)) {
+            byte[] body =
+                    http.send(ServerAddress.parseHttp(url), request -> request, SOON).get().body();
+            return new String(body, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("etcd_server_client_requests_total{"))
+                    .filter(line -> line.contains(type))
+                    .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+                    .sum();
+        }
     }
 
     @Test

@@ -30,6 +30,11 @@ final class CallFailed extends RuntimeException {
         this.sent = sent;
     }
 
+    /** Returns this failure for a later request, which was not sent because of it. */
+    CallFailed forUnsentRequest() {
+        return new CallFailed(member, status, false);
+    }
+
     /**
      * Returns the exception to throw to callers when no more attempts will be made: {@link
      * StoreAccessDenied} if the last failure was an access problem, and otherwise {@link

@@ -34,6 +34,8 @@ final class Channels {
                         .intercept(requireLeader())
                         .directExecutor()
                         .maxInboundMessageSize(MAX_MESSAGE)
+                        // With an automatic window, gRPC sends a ping after each response.
+                        .flowControlWindow(NettyChannelBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                         .withOption(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                                 (int) timings.connect().toMillis())

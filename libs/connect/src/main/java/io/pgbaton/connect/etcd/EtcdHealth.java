@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes the etcd members with a small read, so that their state is known before a request needs it
- * and a recovered member is used again. The preferred member and failing members are probed in
- * every round, the others less often. A slow member gets one probe at a time.
+ * and a recovered member is used again. Failing members are probed in every round, the preferred
+ * one if no other request has proven a quorum lately, and all of them every few rounds. A slow
+ * member gets one probe at a time.
  */
 final class EtcdHealth implements AutoCloseable {
 
@@ -31,21 +32,22 @@ final class EtcdHealth implements AutoCloseable {
      */
     private static final Duration START = Duration.ofSeconds(2);
 
-    /** The number of probe rounds per round that includes all members. */
-    private static final int ALL = 5;
+    /**
+     * The number of probe rounds per round that includes all members. That is often enough that no
+     * connection needs a keepalive ping, whose timeout is short.
+     */
+    private static final int ALL = 8;
 
     private final EtcdMembers members;
     private final EtcdTimings timings;
-    private final long quorumFor;
-    private volatile long answeredAt;
+    private final QuorumProof proof;
     private volatile boolean running = true;
     private boolean told = true;
 
     EtcdHealth(EtcdMembers members, EtcdTimings timings) {
         this.members = members;
         this.timings = timings;
-        this.quorumFor = timings.poll().multipliedBy(2).plus(timings.attempt()).toNanos();
-        this.answeredAt = System.nanoTime() - quorumFor;
+        this.proof = new QuorumProof(timings, System::nanoTime);
     }
 
     void start() {
@@ -53,11 +55,11 @@ final class EtcdHealth implements AutoCloseable {
     }
 
     /**
-     * Records that etcd has just completed a linearizable read or a transaction, which proves that
-     * it has a quorum.
+     * Records that etcd has just completed a linearizable read, a transaction or a lease renewal,
+     * which proves that it has a quorum.
      */
     void recordQuorum() {
-        answeredAt = System.nanoTime();
+        proof.renew();
     }
 
     StoreHealth now() {
@@ -66,8 +68,9 @@ final class EtcdHealth implements AutoCloseable {
         for (EtcdMember member : members.all()) {
             (member.reachable() ? reachable : unreachable).add(member.toString());
         }
-        long valid = quorumFor + members.latencyAllowance().toNanos();
-        return new StoreHealth(System.nanoTime() - answeredAt <= valid, reachable, unreachable);
+        boolean allFailing = members.all().stream().allMatch(member -> member.failure() != null);
+        return new StoreHealth(
+                proof.holds(allFailing, members.latencyAllowance()), reachable, unreachable);
     }
 
     @Override
@@ -79,9 +82,14 @@ final class EtcdHealth implements AutoCloseable {
         long patientUntil = System.nanoTime() + START.toNanos();
         for (int look = 0; running; look++) {
             EtcdMember first = members.inOrder().getFirst();
+            // The first rounds measure the latency, which a starting process overestimates.
+            boolean firstDue = look < ALL || proof.needsProbe();
             for (EtcdMember member : members.all()) {
                 member.reconnectIfFailing();
-                boolean due = look % ALL == 0 || member == first || member.failure() != null;
+                boolean due =
+                        look % ALL == 0
+                                || (member == first && firstDue)
+                                || member.failure() != null;
                 if (due && !member.isProbing()) {
                     ask(member)
                             .whenComplete((done, failure) -> probeOthersOnFailure(member, failure));

@@ -40,6 +40,7 @@ final class EtcdLease implements Lease {
     }
 
     private final EtcdMembers members;
+    private final Runnable onRenewed;
     private final long id;
     private final Duration ttl;
     private final List<Runnable> actions = new ArrayList<>();
@@ -47,7 +48,8 @@ final class EtcdLease implements Lease {
     private State state = State.HELD;
     private long endsAt;
 
-    private EtcdLease(EtcdMembers members, long id, Duration ttl, long sentAt) {
+    private EtcdLease(EtcdMembers members, Runnable onRenewed, long id, Duration ttl, long sentAt) {
+        this.onRenewed = onRenewed;
         this.members = members;
         this.id = id;
         this.ttl = ttl;
@@ -62,9 +64,10 @@ final class EtcdLease implements Lease {
      * Requests a lease with an ID that the client chooses, so that a retry after a lost response
      * finds the same lease instead of creating a second one.
      *
+     * @param onRenewed called after each renewal; must not block
      * @throws StoreUnavailable if no quorum responds within the time budget
      */
-    static EtcdLease grant(EtcdMembers members, Duration ttl, Duration budget) {
+    static EtcdLease grant(EtcdMembers members, Duration ttl, Duration budget, Runnable onRenewed) {
         if (ttl.getSeconds() < 1 || ttl.getNano() != 0) {
             throw new IllegalArgumentException(
                     "the TTL of a lease must be a positive whole number of seconds: " + ttl);
@@ -87,7 +90,7 @@ final class EtcdLease implements Lease {
                 throw CallFailed.toStoreException("grant lease: rejected by etcd", e);
             }
         }
-        EtcdLease lease = new EtcdLease(members, id, ttl, sentAt);
+        EtcdLease lease = new EtcdLease(members, onRenewed, id, ttl, sentAt);
         lease.renewer.start();
         return lease;
     }
@@ -142,12 +145,11 @@ final class EtcdLease implements Lease {
         long interval =
                 ttl.toNanos()
                         / (ttl.compareTo(LONG) < 0 ? RENEWALS_PER_TTL : RENEWALS_OF_A_LONG_ONE);
-        long next = System.nanoTime() + interval;
+        long next = nextMultiple(interval);
         while (held()) {
             try {
                 Thread.sleep(Duration.ofNanos(Math.max(0, next - System.nanoTime())));
-                long started = System.nanoTime();
-                next = started + interval;
+                next = nextMultiple(interval);
                 Duration budget = remaining();
                 if (budget.isPositive()) {
                     Renewal renewal = members.callHedged("renew lease", budget, this::attempt);
@@ -161,6 +163,13 @@ final class EtcdLease implements Lease {
                 return;
             }
         }
+    }
+
+    /**
+     * All leases of a process are renewed at the same moments, which saves CPU time at both ends.
+     */
+    private static long nextMultiple(long interval) {
+        return (Math.floorDiv(System.nanoTime(), interval) + 1) * interval;
     }
 
     private CompletableFuture<Renewal> attempt(EtcdMember member) {
@@ -186,6 +195,7 @@ final class EtcdLease implements Lease {
             lose("the lease no longer exists in etcd");
             return;
         }
+        onRenewed.run();
         synchronized (this) {
             if (state == State.HELD && endsAt - System.nanoTime() > 0) {
                 long renewedEnd = renewal.sentAt + ttl.toNanos();

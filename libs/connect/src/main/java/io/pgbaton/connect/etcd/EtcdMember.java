@@ -13,8 +13,11 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.pgbaton.cluster.access.EtcdAccess;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,9 @@ final class EtcdMember {
     private final EtcdTimings timings;
     private final QuorumLatency quorumLatency = new QuorumLatency();
     private final ReconnectSchedule reconnects = new ReconnectSchedule(System.nanoTime());
+    private final RetryGate retries = new RetryGate(System.nanoTime());
+    private final Set<CompletableFuture<@Nullable Void>> awaitingRecovery =
+            ConcurrentHashMap.newKeySet();
     private volatile @Nullable CallFailed failure;
     private volatile @Nullable String refusal;
     private volatile @Nullable CompletableFuture<?> latestProbe;
@@ -82,6 +88,26 @@ final class EtcdMember {
                     quorumLatency.addSample(Duration.ofNanos(System.nanoTime() - answer.asked));
                     return answered;
                 });
+    }
+
+    /**
+     * Makes one attempt of a request that its caller retries. If the member is failing and has just
+     * been tried, the attempt fails with the same error without being sent.
+     */
+    <A> CompletableFuture<A> attempt(Function<EtcdMember, CompletableFuture<A>> request) {
+        CallFailed last = failure;
+        return last == null || retries.tryPass(System.nanoTime(), failingFor())
+                ? request.apply(this)
+                : CompletableFuture.failedFuture(last.forUnsentRequest());
+    }
+
+    /** Returns a future that completes when the member recovers from a failure, or after a time. */
+    CompletableFuture<@Nullable Void> whenRecovered(Duration atMost) {
+        CompletableFuture<@Nullable Void> recovered = new CompletableFuture<>();
+        awaitingRecovery.add(recovered);
+        return recovered
+                .completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS)
+                .whenComplete((_, _) -> awaitingRecovery.removeIf(CompletableFuture::isDone));
     }
 
     /** Returns whether a probe is waiting for its response on the current connection. */
@@ -205,9 +231,13 @@ final class EtcdMember {
     }
 
     private void succeeded(long askedAt) {
+        boolean recovered = failure != null;
         answeredCallAt = askedAt;
         failure = null;
         refusal = null;
+        if (recovered) {
+            awaitingRecovery.forEach(waiting -> waiting.complete(null));
+        }
     }
 
     private CallFailed failed(Status status, SentMark sent, long askedAt) {

@@ -122,7 +122,7 @@ final class EtcdMembers {
             if (turn != null && now - nextLaunch >= 0 && now - turn.notBefore >= 0) {
                 EtcdMember member = turns.removeFirst().member;
                 nextLaunch = now + timings.hedge().plus(member.quorumLatency()).toNanos();
-                call.apply(member)
+                member.attempt(call)
                         .whenComplete((a, t) -> outcomes.add(new Outcome<>(member, a, t)));
                 turn = turns.peekFirst();
             }
@@ -166,7 +166,7 @@ final class EtcdMembers {
             CallFailed last = null;
             for (EtcdMember member : inOrder()) {
                 try {
-                    A answer = call.apply(member).get(budget().toMillis(), TimeUnit.MILLISECONDS);
+                    A answer = member.attempt(call).get(budget().toMillis(), TimeUnit.MILLISECONDS);
                     preferred = member;
                     return answer;
                 } catch (ExecutionException e) {

@@ -140,7 +140,7 @@ public final class EtcdStore implements Store {
 
     @Override
     public Lease lease(Duration ttl) {
-        return EtcdLease.grant(members, ttl, members.budget());
+        return EtcdLease.grant(members, ttl, members.budget(), health::recordQuorum);
     }
 
     @Override

@@ -5,19 +5,22 @@ import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import io.pgbaton.connect.retry.Backoff;
+import java.time.Duration;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The stream of an {@link EtcdWatch} on one member. The stream is reopened whenever it ends. */
+/**
+ * The stream of an {@link EtcdWatch} on one member. A stream that ends is reopened with backoff,
+ * and at once when the member recovers.
+ */
 final class MemberWatch {
 
     private static final Logger LOG = Logger.getLogger(MemberWatch.class);
-    private static final long REOPEN_MILLIS = 100;
 
     private final EtcdMember member;
     private final EtcdWatch watch;
+    private final Backoff reopens = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(8));
     private @Nullable Stream current;
 
     MemberWatch(EtcdMember member, EtcdWatch watch) {
@@ -51,9 +54,9 @@ final class MemberWatch {
                 "etcd watch stream ended member=%s prefix=%s reason=%s",
                 member, watch.prefix(), reason);
         Thread.startVirtualThread(watch::watchAllMembers);
-        CompletableFuture.delayedExecutor(
-                        REOPEN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
-                .execute(this::open);
+        var _ =
+                member.whenRecovered(reopens.next())
+                        .thenRunAsync(this::open, Thread::startVirtualThread);
     }
 
     private final class Stream implements ClientResponseObserver<WatchRequest, WatchResponse> {
@@ -73,6 +76,8 @@ final class MemberWatch {
                 cancel();
                 member.onWatchCanceled(response.getCancelReason(), askedAt);
                 ended(this, response.getCancelReason());
+            } else {
+                reopens.reset();
             }
         }
 

@@ -134,7 +134,7 @@ class EtcdMembersTest {
         assertThat(asked).hasSize(3).last().isSameAs(answered);
     }
 
-    private static EtcdMembers members(EtcdTimings timings) {
+    static EtcdMembers members(EtcdTimings timings) {
         return new EtcdMembers(
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(i -> Endpoint.parse("127.0.0." + i + ":1"))
