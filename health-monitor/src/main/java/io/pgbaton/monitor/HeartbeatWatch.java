@@ -35,7 +35,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
                         context.dialer(),
                         context.settings().vantage(),
                         WatchSettings.COMMIT_TIMEOUT);
-        this.cadence = Cadence.of(cluster, WatchSettings.SLOW, WatchSettings.SLOW);
+        this.cadence = Cadence.shared(WatchSettings.SLOW);
         this.task = new PeriodicTask("heartbeat " + cluster, context.clock(), this);
     }
 

@@ -28,7 +28,7 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
     LoginWatch(String cluster, WatchContext context) {
         this.cluster = cluster;
         this.context = context;
-        this.cadence = Cadence.of(cluster, WatchSettings.LOGINS, WatchSettings.LOGINS);
+        this.cadence = Cadence.spread(cluster, WatchSettings.LOGINS);
         this.task = new PeriodicTask("logins " + cluster, context.clock(), this);
     }
 

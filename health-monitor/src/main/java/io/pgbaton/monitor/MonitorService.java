@@ -78,7 +78,7 @@ class MonitorService {
                         observations,
                         bus,
                         new MonitorMetrics(registry));
-        keep(StallWatch.start(clock, external));
+        keep(StallWatch.start(clock, external, observations.demand()));
         FleetWatch fleet = keep(new FleetWatch(context));
         feed = keep(external.watchClusters(store, fleet::reconcile));
         Member self = new Member(settings.instance(), address, clock.now());

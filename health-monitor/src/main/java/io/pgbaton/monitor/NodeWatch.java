@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
@@ -44,6 +45,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private @Nullable Duration answerLatency;
     private SlowestAnswer slowest = SlowestAnswer.NONE;
     private @Nullable StandbyProgress inflow;
+    private boolean wasIdle;
 
     /** The value of {@link Clock#stalledNanos} at the end of the previous probe. */
     private long stalledBefore;
@@ -175,6 +177,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private long seen(@Nullable OutcomeRun before, ProbeResult.Evidence result, ProbeTimes probe) {
         OutcomeRun after = OutcomeRun.after(before, result.outcome(), context.clock().now(), probe);
         run = after;
+        if (neighbours.isPrimary(name())) {
+            context.observations().demand().setPrimaryFailing(cluster, isFailing(after));
+        }
         Duration latency = probe.latency();
         if (result instanceof ProbeResult.Answered answered) {
             latency = answered.latency();
@@ -192,15 +197,31 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
             }
             logChange(after, result);
         }
-        if (cadence.probesOthersAfter(before, after)) {
+        return schedule(before, after, result);
+    }
+
+    /** Probes the other nodes if that is due, and returns the time of this node's next probe. */
+    private long schedule(@Nullable OutcomeRun before, OutcomeRun after, ProbeResult result) {
+        boolean idle = context.isIdle(cluster);
+        // The standbys' last observations are too old for a cluster that is no longer idle.
+        boolean becameBusy = wasIdle && !idle && after.outcome() == ProbeOutcome.ANSWERED;
+        wasIdle = idle;
+        if (becameBusy || cadence.probesOthersAfter(before, after)) {
             probeOtherNodes();
         }
-        if (result instanceof ProbeResult.Answered answered
-                && answered.state().inRecovery()
-                && context.isIdle(cluster)) {
-            return cadence.nextIdleTick(after.lastNanos());
-        }
-        return deadline.nextProbe(after, cadence.nextProbe(after));
+        boolean standby =
+                result instanceof ProbeResult.Answered answered
+                        ? answered.state().inRecovery()
+                        : !neighbours.isPrimary(name());
+        return idle && standby
+                ? cadence.nextIdleTick(after.lastNanos())
+                : deadline.nextProbe(after, cadence.nextProbe(after));
+    }
+
+    private boolean isFailing(OutcomeRun probes) {
+        HeartbeatRun heartbeat = neighbours.heartbeat(name());
+        return probes.outcome() != ProbeOutcome.ANSWERED
+                || (heartbeat != null && heartbeat.outcome() == HeartbeatOutcome.UNANSWERED);
     }
 
     private void probeOtherNodes() {

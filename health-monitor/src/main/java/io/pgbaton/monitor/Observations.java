@@ -81,6 +81,7 @@ final class Observations {
 
     void put(StoreHealth seen) {
         etcd = seen;
+        demand.setQuorum(seen.quorum());
     }
 
     /** Returns etcd's latest health. Before the first check, it shows no quorum and no members. */

@@ -43,8 +43,8 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
         this.target = target;
         this.context = context;
         this.login = context.settings().clientLogin(target.client(), target.databases().getFirst());
-        this.cadence = Cadence.of(pool, WatchSettings.POOL_LOGINS, WatchSettings.POOL_LOGINS);
-        this.afterFailure = Cadence.of(pool, WatchSettings.LOGINS, WatchSettings.LOGINS);
+        this.cadence = Cadence.spread(pool, WatchSettings.POOL_LOGINS);
+        this.afterFailure = Cadence.spread(pool, WatchSettings.LOGINS);
         this.task = new PeriodicTask("logins " + pool, context.clock(), this);
     }
 

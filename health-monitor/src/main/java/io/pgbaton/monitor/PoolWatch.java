@@ -33,7 +33,7 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                 target.type() == PoolType.PGBOUNCER
                         ? new PoolLoginWatch(cluster, target, context)
                         : null;
-        this.cadence = Cadence.of(target.admin().node(), WatchSettings.SLOW, WatchSettings.SLOW);
+        this.cadence = Cadence.shared(WatchSettings.SLOW);
         this.task =
                 new PeriodicTask(
                         "pool " + cluster + "/" + target.admin().node(), context.clock(), this);

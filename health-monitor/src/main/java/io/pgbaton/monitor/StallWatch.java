@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.monitor.domain.Demand;
 import io.pgbaton.monitor.domain.Stalls;
 import org.jboss.logging.Logger;
 
@@ -13,15 +14,18 @@ final class StallWatch implements PeriodicTask.Step {
 
     private final SystemClock clock;
     private final ExternalServices external;
+    private final Demand demand;
     private boolean overloaded;
 
-    private StallWatch(SystemClock clock, ExternalServices external) {
+    private StallWatch(SystemClock clock, ExternalServices external, Demand demand) {
+        this.demand = demand;
         this.clock = clock;
         this.external = external;
     }
 
-    static PeriodicTask start(SystemClock clock, ExternalServices external) {
-        PeriodicTask task = new PeriodicTask("stalls", clock, new StallWatch(clock, external));
+    static PeriodicTask start(SystemClock clock, ExternalServices external, Demand demand) {
+        PeriodicTask task =
+                new PeriodicTask("stalls", clock, new StallWatch(clock, external, demand));
         task.start();
         return task;
     }
@@ -39,6 +43,9 @@ final class StallWatch implements PeriodicTask.Step {
             } else {
                 LOG.info("this health-monitor is no longer overloaded");
             }
+        }
+        if (overloaded) {
+            demand.recordOverload(clock.nanos());
         }
         return due;
     }

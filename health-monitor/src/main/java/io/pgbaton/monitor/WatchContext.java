@@ -96,13 +96,11 @@ record WatchContext(
 
     /** Returns whether a cluster's standbys and pools may be checked less often. */
     boolean isIdle(String cluster) {
-        return observations.demand().isIdle(cluster, clock.nanos()) && observations.etcd().quorum();
+        return observations.demand().isIdle(cluster, clock.nanos());
     }
 
     private void publishUnchanged(Event seen, String name) {
-        // Without etcd, this monitor does not know whether the decider is still the same.
-        if (observations.demand().claimPublication(seen.cluster(), name, clock.nanos())
-                || !observations.etcd().quorum()) {
+        if (observations.demand().claimPublication(seen.cluster(), name, clock.nanos())) {
             publisher.publishDeferred(seen);
         }
     }

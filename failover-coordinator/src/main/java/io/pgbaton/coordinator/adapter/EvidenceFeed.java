@@ -29,7 +29,7 @@ public final class EvidenceFeed {
     static final Duration SILENCE = Duration.ofMillis(400);
 
     /** The same limit for an idle cluster, whose observations are valid for longer. */
-    private static final Duration IDLE_SILENCE = CalmEvidence.VALIDITY.dividedBy(3);
+    private static final Duration IDLE_SILENCE = Duration.ofSeconds(1);
 
     /** A vantage that has answered no poll for this long counts as unreachable. */
     private static final Duration UNHEARD = Duration.ofSeconds(3);

@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class CalmEvidence {
 
-    public static final Duration VALIDITY = Duration.ofSeconds(3);
+    public static final Duration VALIDITY = Duration.ofSeconds(4);
 
     private CalmEvidence() {}
 

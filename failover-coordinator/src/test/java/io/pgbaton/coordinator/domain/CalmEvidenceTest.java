@@ -17,7 +17,7 @@ class CalmEvidenceTest {
 
     @Test
     void shouldBeValidForThreeSeconds() {
-        healthy.aged("pg2", Duration.ofMillis(3000)).aged("pg3", Duration.ofMillis(3001));
+        healthy.aged("pg2", Duration.ofMillis(4000)).aged("pg3", Duration.ofMillis(4001));
 
         Evidence calm = CalmEvidence.of(healthy.evidence()).orElseThrow();
 

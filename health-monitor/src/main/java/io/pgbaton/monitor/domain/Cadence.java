@@ -19,39 +19,47 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interval the time between two probes
  * @param refusedGap the minimum time between two refusals that together confirm a failure
- * @param phase the offset of this node's ticks, so that not all nodes are probed at the same moment
+ * @param phase the offset of the ticks on the monotonic clock
  */
 public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
     private static final Duration LEAST = Duration.ofMillis(10);
 
-    private static final Duration IDLE = Duration.ofMillis(750);
+    private static final Duration IDLE = Duration.ofMillis(1500);
 
     public Cadence {
         interval = interval.compareTo(LEAST) < 0 ? LEAST : interval;
         refusedGap = refusedGap.compareTo(LEAST) < 0 ? LEAST : refusedGap;
     }
 
-    /** Returns a cadence whose phase is derived from the node's name. */
-    public static Cadence of(String node, Duration interval, Duration refusedGap) {
-        long spread = node.hashCode() * 0x9E37_79B9_7F4A_7C15L >>> 1;
+    /** Returns a cadence whose phase is derived from a name, so that logins do not coincide. */
+    public static Cadence spread(String name, Duration interval) {
+        long spread = name.hashCode() * 0x9E37_79B9_7F4A_7C15L >>> 1;
         long phase = spread % Math.max(1, interval.toNanos());
-        return new Cadence(interval, refusedGap, Duration.ofNanos(phase));
+        return new Cadence(interval, interval, Duration.ofNanos(phase));
+    }
+
+    /**
+     * Returns a cadence whose ticks are the same for all clusters. Waking the process costs more
+     * than a statement on an open connection, so such statements are sent together.
+     */
+    public static Cadence shared(Duration interval) {
+        return new Cadence(interval, interval, Duration.ZERO);
     }
 
     /**
      * Returns the cadence at which a vantage probes a node. The vantages take turns, evenly spaced
      * on the wall clock, so a majority has probed a node within two thirds of an interval after it
-     * failed. If their clocks differ, that takes up to a whole interval.
+     * failed. If their clocks differ, that takes up to a whole interval. A vantage probes all nodes
+     * together, as with {@link #shared}.
      *
      * @param origin the wall-clock time at which the monotonic clock was zero
      */
     public static Cadence forVantage(
             NodeTarget node, String vantage, Duration interval, Instant origin) {
-        Cadence first = of(node.address().node(), interval, node.refusedGap());
-        long step = first.interval.toNanos();
+        long step = shared(interval).interval.toNanos();
         long turn = step * Math.max(0, node.vantages().indexOf(vantage)) / node.vantages().size();
-        long phase = first.phase.toNanos() + turn - ChronoUnit.NANOS.between(Instant.EPOCH, origin);
+        long phase = turn - ChronoUnit.NANOS.between(Instant.EPOCH, origin);
         return new Cadence(
                 interval, node.refusedGap(), Duration.ofNanos(Math.floorMod(phase, step)));
     }

@@ -24,10 +24,22 @@ public final class Demand {
     /** How long a cluster is probed at the full rate after a change or a failure. */
     private static final Duration DISTURBANCE_HOLDS = Duration.ofSeconds(10);
 
+    /** How long the monitor saves CPU time after an overload, which would otherwise return. */
+    private static final Duration OVERLOAD_HOLDS = Duration.ofSeconds(30);
+
     private final Map<String, String> deciders = new ConcurrentHashMap<>();
     private final Map<String, Poll> polls = new ConcurrentHashMap<>();
     private final Map<String, Long> disturbedAt = new ConcurrentHashMap<>();
     private final Map<Subject, Long> publishedAt = new ConcurrentHashMap<>();
+
+    /**
+     * The coordinator that last polled as each cluster's decider, unless another has replaced it.
+     */
+    private final Map<String, String> polledBy = new ConcurrentHashMap<>();
+
+    private final Set<String> failingPrimaries = ConcurrentHashMap.newKeySet();
+    private volatile boolean quorum;
+    private volatile @Nullable Long overloadedAt;
 
     private record Poll(long at, Set<String> busy) {}
 
@@ -39,7 +51,14 @@ public final class Demand {
         if (coordinator == null) {
             publishedAt.keySet().removeIf(subject -> subject.cluster().equals(cluster));
             polls.keySet().retainAll(deciders.values());
+        } else {
+            polledBy.computeIfPresent(cluster, (_, last) -> last.equals(coordinator) ? last : null);
         }
+    }
+
+    /** Records whether etcd is available. Without it, the deciders may have changed unnoticed. */
+    public void setQuorum(boolean available) {
+        quorum = available;
     }
 
     /**
@@ -48,9 +67,13 @@ public final class Demand {
      * @param busy the coordinator's clusters that are not idle
      */
     public void recordPoll(String coordinator, Set<String> busy, long now) {
-        if (deciders.containsValue(coordinator)) {
-            polls.put(coordinator, new Poll(now, busy));
-        }
+        deciders.forEach(
+                (cluster, decider) -> {
+                    if (decider.equals(coordinator)) {
+                        polls.put(coordinator, new Poll(now, busy));
+                        polledBy.put(cluster, coordinator);
+                    }
+                });
     }
 
     /** Records that this monitor has observed a change or a failure in a cluster. */
@@ -58,14 +81,31 @@ public final class Demand {
         disturbedAt.put(cluster, now);
     }
 
-    /** Returns whether a cluster is idle for both its decider and this monitor. */
+    /** Records whether the latest probe or heartbeat of a cluster's primary has failed. */
+    public void setPrimaryFailing(String cluster, boolean failing) {
+        if (failing) {
+            failingPrimaries.add(cluster);
+        } else {
+            failingPrimaries.remove(cluster);
+        }
+    }
+
+    /** Records that this monitor is overloaded. */
+    public void recordOverload(long now) {
+        overloadedAt = now;
+    }
+
+    /**
+     * Returns whether a cluster is idle for both its decider and this monitor, or must be treated
+     * so because the monitor is overloaded.
+     */
     public boolean isIdle(String cluster, long now) {
+        if (isRationed(cluster, now)) {
+            return true;
+        }
         Poll poll = decidersPoll(cluster, now);
-        Long disturbed = disturbedAt.get(cluster);
-        return poll != null
-                && !poll.busy().contains(cluster)
-                && !poll.busy().contains(ALL)
-                && (disturbed == null || now - disturbed > DISTURBANCE_HOLDS.toNanos());
+        boolean busy = poll != null && (poll.busy().contains(cluster) || poll.busy().contains(ALL));
+        return !busy && !isDisturbed(cluster, now) && !mayDependOnKafka(cluster, now);
     }
 
     /**
@@ -76,13 +116,41 @@ public final class Demand {
     public boolean claimPublication(String cluster, String name, long now) {
         Subject subject = new Subject(cluster, name);
         Long published = publishedAt.get(subject);
-        if (decidersPoll(cluster, now) != null
+        if (!mayDependOnKafka(cluster, now)
                 && published != null
                 && now - published < PUBLISH_EVERY.toNanos()) {
             return false;
         }
         publishedAt.put(subject, now);
         return true;
+    }
+
+    /**
+     * Returns whether a decider may exist that cannot poll this monitor. If polls end because etcd
+     * is down or the decider has lost its lease, that is assumed only during a disturbance. An
+     * overload causes both, and more probes and events would prolong it.
+     */
+    private boolean mayDependOnKafka(String cluster, long now) {
+        if (isRationed(cluster, now) && polledBy.containsKey(cluster)) {
+            return false;
+        }
+        if (quorum && deciders.containsKey(cluster)) {
+            return decidersPoll(cluster, now) == null;
+        }
+        return !polledBy.containsKey(cluster) || isDisturbed(cluster, now);
+    }
+
+    /** In an overload, only a cluster that may need a failover gets the full rate. */
+    private boolean isRationed(String cluster, long now) {
+        Long overloaded = overloadedAt;
+        return overloaded != null
+                && now - overloaded <= OVERLOAD_HOLDS.toNanos()
+                && !failingPrimaries.contains(cluster);
+    }
+
+    private boolean isDisturbed(String cluster, long now) {
+        Long disturbed = disturbedAt.get(cluster);
+        return disturbed != null && now - disturbed <= DISTURBANCE_HOLDS.toNanos();
     }
 
     private @Nullable Poll decidersPoll(String cluster, long now) {

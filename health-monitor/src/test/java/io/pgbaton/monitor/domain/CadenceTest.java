@@ -73,7 +73,7 @@ class CadenceTest {
             @ForAll @LongRange(min = 0, max = 5_000_000_000L) long lasted,
             @ForAll @IntRange(min = 1, max = 10_000) int gapMillis) {
         // Given
-        Cadence cadence = Cadence.of("pg1", INTERVAL, Duration.ofMillis(gapMillis));
+        Cadence cadence = new Cadence(INTERVAL, Duration.ofMillis(gapMillis), CADENCE.phase());
         OutcomeRun run = new OutcomeRun(outcome, Instant.EPOCH, since, since + lasted, 2, null);
         // When
         long wait = cadence.nextProbe(run) - run.lastNanos();
@@ -134,8 +134,8 @@ class CadenceTest {
         Duration gap = Duration.ofMillis(50);
 
         assertThat(new Cadence(Duration.ofMillis(250), gap, Duration.ZERO).nextIdleTick(1))
-                .isEqualTo(750_000_000L);
+                .isEqualTo(1_500_000_000L);
         assertThat(new Cadence(Duration.ofMillis(400), gap, Duration.ZERO).nextIdleTick(1))
-                .isEqualTo(400_000_000L);
+                .isEqualTo(1_200_000_000L);
     }
 }

@@ -16,6 +16,7 @@ class DemandTest {
 
     @BeforeEach
     void elect() {
+        demand.setQuorum(true);
         demand.setDecider("orders", "c1");
     }
 
@@ -76,6 +77,73 @@ class DemandTest {
 
         publishedInAMinute("c1");
         assertThat(demand.isIdle("orders", now)).isTrue();
+    }
+
+    @Test
+    void shouldStayQuietWhileEtcdIsDownUntilSomethingChanges() {
+        publishedInAMinute("c1");
+
+        demand.setQuorum(false);
+        assertThat(publishedInAMinute()).isEqualTo(2);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+
+        demand.recordDisturbance("orders", now);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+        assertThat(publishedInAMinute()).isGreaterThanOrEqualTo(PROBES_PER_MINUTE / 6);
+    }
+
+    @Test
+    void shouldStayQuietAfterTheDeciderHasLostItsLease() {
+        publishedInAMinute("c1");
+
+        demand.setDecider("orders", null);
+
+        assertThat(publishedInAMinute()).isEqualTo(2);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+    }
+
+    @Test
+    void shouldPublishEveryProbeWithoutEtcdIfTheLastDeciderDidNotPoll() {
+        publishedInAMinute("c1");
+        demand.setDecider("orders", "c2");
+
+        demand.setQuorum(false);
+
+        assertThat(publishedInAMinute()).isEqualTo(PROBES_PER_MINUTE);
+    }
+
+    @Test
+    void shouldSpeedUpInAnOverloadOnlyForAFailingPrimary() {
+        publishedInAMinute("c1");
+        now += Duration.ofSeconds(6).toNanos();
+        demand.claimPublication("orders", "pg1", now);
+
+        demand.recordOverload(now);
+        demand.recordDisturbance("orders", now);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+        assertThat(demand.claimPublication("orders", "pg1", now)).isFalse();
+
+        demand.setPrimaryFailing("orders", true);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+        assertThat(demand.claimPublication("orders", "pg1", now)).isTrue();
+    }
+
+    @Test
+    void shouldServeABusyClusterAgainHalfAMinuteAfterAnOverload() {
+        demand.recordOverload(now);
+
+        now += Duration.ofSeconds(30).toNanos();
+        demand.recordPoll("c1", Set.of("orders"), now);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+
+        assertThat(demand.isIdle("orders", now + 1)).isFalse();
+    }
+
+    @Test
+    void shouldPublishEveryProbeInAnOverloadForADeciderThatHasNeverPolled() {
+        demand.recordOverload(now);
+
+        assertThat(publishedInAMinute()).isEqualTo(PROBES_PER_MINUTE);
     }
 
     private int publishedInAMinute(String... polling) {
