@@ -29,6 +29,7 @@ import io.pgbaton.coordinator.adapter.PoolFeed;
 import io.pgbaton.coordinator.audit.AuditRelay;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderElection;
 import io.pgbaton.coordinator.kubernetes.KubernetesPods;
 import io.pgbaton.coordinator.kubernetes.PodDirectory;
@@ -39,6 +40,7 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.Topic;
 import io.pgbaton.http.HttpConfig;
+import io.pgbaton.operations.alerts.AlertClock;
 import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.status.MonitorClient;
 import io.quarkus.runtime.Startup;
@@ -73,6 +75,7 @@ public class Coordinator {
     private final Map<String, EvidenceFeed> evidence = new ConcurrentHashMap<>();
     private final Map<String, PoolFeed> pools = new ConcurrentHashMap<>();
 
+    private final RoutineLogins routineLogins = new RoutineLogins(AlertClock.of(System::nanoTime));
     private final String instance;
     private final String address;
     private final Timing timing;
@@ -338,7 +341,8 @@ public class Coordinator {
                 events,
                 Clock.systemUTC(),
                 store::moveLeaderAwayFrom,
-                own);
+                own,
+                routineLogins);
     }
 
     /** Returns whether etcd has been read at least once. */

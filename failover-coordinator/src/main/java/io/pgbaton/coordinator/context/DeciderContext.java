@@ -40,7 +40,8 @@ public record DeciderContext(
         EventSink events,
         Clock clock,
         Consumer<String> leaderAway,
-        @Nullable NodePods pods) {
+        @Nullable NodePods pods,
+        RoutineLogins routineLogins) {
 
     /** Creates a context without a cache, for nodes that are not Kubernetes pods. */
     public DeciderContext(
@@ -68,7 +69,8 @@ public record DeciderContext(
                 events,
                 clock,
                 leaderAway,
-                null);
+                null,
+                new RoutineLogins(System::nanoTime));
     }
 
     /** Returns this context with another dialer. */
@@ -86,7 +88,8 @@ public record DeciderContext(
                 events,
                 clock,
                 leaderAway,
-                pods);
+                pods,
+                routineLogins);
     }
 
     public Optional<ClusterView> view() {

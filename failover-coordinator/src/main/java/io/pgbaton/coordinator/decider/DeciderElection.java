@@ -27,6 +27,7 @@ public final class DeciderElection implements AutoCloseable {
                         new LeaderElection.Listener() {
                             @Override
                             public void onElected(LeaderGuard fence, Lease lease) {
+                                lease.onLost(decider.routineLogins()::suspend);
                                 begin(new Term(decider, fence, lease));
                             }
 

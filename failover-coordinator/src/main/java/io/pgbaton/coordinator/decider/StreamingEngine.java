@@ -67,7 +67,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         LongSupplier nanos = System::nanoTime;
         Refusals refusals = new Refusals(context, book);
         RecoveryContext checking = context.withDialer(decider.dialer());
-        this.readiness = new ReadinessWatch(checking, AlertClock.of(nanos), decider.pools()::fresh);
+        this.readiness = new ReadinessWatch(checking, AlertClock.of(nanos), decider);
         this.diagnosis = new SealDiagnosis(checking, nanos);
         this.decider = decider;
         this.context = context;

@@ -103,7 +103,12 @@ public final class IdentityWatch implements AutoCloseable {
 
     /** Returns a watch that records the routes between the identified servers. */
     public RouteWatch routes(long token, LongSupplier nanos) {
-        return new RouteWatch(records, LoginLimit.shared().limiting(dialer()), token, nanos);
+        return new RouteWatch(
+                records,
+                LoginLimit.shared().limiting(dialer()),
+                decider.routineLogins(),
+                token,
+                nanos);
     }
 
     /** Starts the identity checks that are due, without waiting for them. */

@@ -12,6 +12,7 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.BackgroundTasks;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.recovery.ConninfoUpdate;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -42,6 +43,7 @@ public final class RouteWatch implements AutoCloseable {
 
     private final IdentityRecords records;
     private final NodeDialer dialer;
+    private final RoutineLogins routineLogins;
     private final long token;
     private final Timers since;
     private final BackgroundTasks chores = new BackgroundTasks();
@@ -66,7 +68,13 @@ public final class RouteWatch implements AutoCloseable {
      * @param token the decider's token
      * @param nanos a monotonic clock
      */
-    RouteWatch(IdentityRecords records, NodeDialer dialer, long token, LongSupplier nanos) {
+    RouteWatch(
+            IdentityRecords records,
+            NodeDialer dialer,
+            RoutineLogins routineLogins,
+            long token,
+            LongSupplier nanos) {
+        this.routineLogins = routineLogins;
         this.records = records;
         this.dialer = dialer;
         this.token = token;
@@ -87,7 +95,9 @@ public final class RouteWatch implements AutoCloseable {
             for (ClusterSpec.Node source : nodes) {
                 Pair pair = new Pair(source.name(), target.name());
                 Basis basis = basis(known, pair, target.host());
-                if (basis != null && (!basis.equals(attempted.get(pair)) || since.isDue(pair))) {
+                if (basis != null
+                        && (!basis.equals(attempted.get(pair)) || since.isDue(pair))
+                        && !mayWait(known, pair, basis)) {
                     chores.runInBackground(
                             "route " + pair,
                             MINIMUM_GAP,
@@ -95,6 +105,15 @@ public final class RouteWatch implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Returns whether a test would only confirm a recorded route, and such tests are suspended. */
+    private boolean mayWait(KnownServers known, Pair pair, Basis basis) {
+        String recorded = known.identities().address(pair.source(), pair.target());
+        return routineLogins.areSuspended()
+                && recorded != null
+                && basis.resolved().contains(recorded)
+                && !retries.containsKey(pair);
     }
 
     private static @Nullable Basis basis(KnownServers known, Pair pair, String host) {

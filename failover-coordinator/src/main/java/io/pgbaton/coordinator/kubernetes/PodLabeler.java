@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +38,7 @@ public final class PodLabeler implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PodLabeler.class);
     private static final Duration EVERY = Duration.ofMillis(250);
+    private static final Duration WHILE_IDLE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final String ALERT = "doors-not-kept";
 
@@ -63,6 +63,7 @@ public final class PodLabeler implements AutoCloseable {
     }
 
     private void run() {
+        long news = 0;
         while (!closed) {
             try {
                 decider.view().ifPresent(this::look);
@@ -70,9 +71,22 @@ public final class PodLabeler implements AutoCloseable {
                 LOG.warnf(e, "failed to update pod labels cluster=%s", decider.cluster());
                 tell(e.toString());
             }
-            LockSupport.parkNanos(EVERY.toNanos());
+            news = pause(news);
         }
         decider.pools().setOutOfService(Set.of());
+    }
+
+    /** Waits until the next pass is due, and returns the evidence's update counter. */
+    private long pause(long news) {
+        try {
+            if (decider.evidence().isIdle()) {
+                return decider.evidence().await(news, WHILE_IDLE);
+            }
+            Thread.sleep(EVERY);
+        } catch (InterruptedException e) {
+            closed = true;
+        }
+        return news;
     }
 
     private void look(ClusterView view) {

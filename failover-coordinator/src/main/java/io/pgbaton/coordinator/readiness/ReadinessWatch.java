@@ -3,11 +3,13 @@ package io.pgbaton.coordinator.readiness;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.Alert;
+import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.PoolObserved;
@@ -25,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * after two without one, so that a flapping problem raises only one alert.
  */
 public final class ReadinessWatch {
+
+    private static final String ALERT = "not-ready";
 
     /** The interval between checks, each of which logs in to every node six times. */
     private static final Duration EVERY = Duration.ofMinutes(2);
@@ -59,6 +64,7 @@ public final class ReadinessWatch {
 
     private final CrossChecks across;
     private final Alert alert;
+    private final BooleanSupplier mayWait;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private final Backoff confirmations = new Backoff(SOON, WHILE_UNWELL);
     private volatile Found last;
@@ -118,14 +124,27 @@ public final class ReadinessWatch {
 
     /** Creates a watch for a standby site, which does not check the logins through the pools. */
     public ReadinessWatch(RecoveryContext context, LongSupplier nanos) {
-        this(context, nanos, List::of);
+        this(context, nanos, List::of, () -> false);
     }
 
     /**
-     * @param pools returns the health-monitors' latest observations of the pools
+     * Creates a decider's watch. A known problem is checked even while routine logins are
+     * suspended, because the forecast depends on it.
      */
-    public ReadinessWatch(
-            RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
+    public ReadinessWatch(RecoveryContext context, LongSupplier nanos, DeciderContext decider) {
+        this(
+                context,
+                nanos,
+                decider.pools()::fresh,
+                () -> decider.routineLogins().areSuspended() && !isFiring(decider));
+    }
+
+    private ReadinessWatch(
+            RecoveryContext context,
+            LongSupplier nanos,
+            Supplier<List<PoolObserved>> pools,
+            BooleanSupplier mayWait) {
+        this.mayWait = mayWait;
         NodeDialer limited = LoginLimit.shared().limiting(context.dialer());
         // An operator's request does not queue behind the routine checks of other clusters.
         this.dialer =
@@ -135,9 +154,16 @@ public final class ReadinessWatch {
         this.context = context;
         this.nanos = nanos;
         this.reader = new FitnessReader(PATIENCE);
-        this.alert = Alert.ofCluster(context, "not-ready");
+        this.alert = Alert.ofCluster(context, ALERT);
         this.last =
                 new Found(Readiness.GOOD, ReplicationLogins.NONE, nanos.getAsLong(), Duration.ZERO);
+    }
+
+    private static boolean isFiring(DeciderContext decider) {
+        return decider.cached()
+                .get()
+                .get(Key.alert(decider.cluster(), ALERT, decider.cluster()))
+                .isPresent();
     }
 
     public boolean due() {
@@ -174,12 +200,16 @@ public final class ReadinessWatch {
     }
 
     /**
-     * Checks all nodes, and updates the alert.
+     * Checks all nodes, and updates the alert. A routine check is skipped while such logins are
+     * suspended.
      *
      * @param promise the sealed epoch, with the decider's token
      * @param primary the sealed epoch's primary
      */
     public void check(Promise promise, String primary) {
+        if (!wanted && mayWait.getAsBoolean()) {
+            return;
+        }
         long began = nanos.getAsLong();
         boolean awaited = wanted;
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();

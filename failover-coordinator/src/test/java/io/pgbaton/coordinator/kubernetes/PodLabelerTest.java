@@ -11,6 +11,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.PoolPods;
+import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
@@ -77,7 +78,8 @@ class PodLabelerTest {
                 event -> {},
                 fixture.context.clock(),
                 host -> {},
-                pods);
+                pods,
+                new RoutineLogins(System::nanoTime));
     }
 
     private static final class Pods implements NodePods {
