@@ -1,6 +1,7 @@
 package io.pgbaton.gateway.webhook;
 
 import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.LeaderElection;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +39,13 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     private final InstantSource clock;
     private final LeaderElection election;
     private final Semaphore wake = new Semaphore(0);
+    private final AtomicBoolean keysChanged = new AtomicBoolean(true);
     private volatile @Nullable Thread term;
     private volatile Map<String, FiringAlert> unstored = Map.of();
 
     /**
-     * @param unstoredAlerts supplies the firing alerts that are not stored in etcd, by path
+     * @param unstoredAlerts supplies the firing alerts that are not stored in etcd, by path; they
+     *     depend only on the keys in the mirror
      * @param id this gateway's name
      * @param address this gateway's {@code host:port}
      */
@@ -59,6 +63,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         this.post = post;
         this.clock = clock;
         this.election = new LeaderElection(store, ReceiverKeys.sender(), id, address, TTL, this);
+        mirror.onChange(Key.ROOT, () -> keysChanged.set(true));
     }
 
     /** Joins the election. Does not block. */
@@ -120,6 +125,9 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
 
     /** Reads the alerts that are not stored in etcd, and returns whether they have changed. */
     private boolean refreshUnstoredAlerts() {
+        if (!keysChanged.getAndSet(false)) {
+            return false;
+        }
         Map<String, FiringAlert> before = unstored;
         unstored = unstoredAlerts.get();
         return !before.equals(unstored);
