@@ -47,7 +47,7 @@ public final class ManagedCluster {
     private static final String UPDATING = "Updating";
 
     private final ControlPlane plane;
-    private final Backoff requests = new Backoff();
+    private final RequestPacing requests = new RequestPacing();
     private final QuietPeriod quiet = new QuietPeriod();
     private final PodMetadata metadata;
     private MountedFiles.@Nullable Stored files;

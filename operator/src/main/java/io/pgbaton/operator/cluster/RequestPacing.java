@@ -1,22 +1,21 @@
 package io.pgbaton.operator.cluster;
 
+import io.pgbaton.connect.retry.Backoff;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Spaces out repeated attempts, so that a request that keeps being refused does not fill the audit
  * log.
  */
-final class Backoff {
+final class RequestPacing {
 
-    private static final Duration FIRST = Duration.ofSeconds(10);
+    private static final Duration FIRST = Duration.ofSeconds(20);
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private @Nullable Object attempted;
-    private Duration delay = FIRST;
+    private final Backoff delays = new Backoff(FIRST, LONGEST);
     private Instant notBefore = Instant.MIN;
 
     /**
@@ -28,9 +27,11 @@ final class Backoff {
         if (repeated && now.isBefore(notBefore)) {
             return false;
         }
-        delay = repeated ? Collections.min(List.of(delay.multipliedBy(2), LONGEST)) : FIRST;
+        if (!repeated) {
+            delays.reset();
+        }
         attempted = attempt;
-        notBefore = now.plus(delay);
+        notBefore = now.plus(delays.next());
         return true;
     }
 }
