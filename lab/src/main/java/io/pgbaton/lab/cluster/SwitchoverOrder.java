@@ -5,10 +5,9 @@ import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.LabFailure;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * would use CPU and distort the measurement.
  */
 public final class SwitchoverOrder {
-    private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private SwitchoverOrder() {}
@@ -46,22 +44,17 @@ public final class SwitchoverOrder {
     }
 
     /**
-     * Requests switchovers until one succeeds. On a busy machine the pre-flight checks may fail
-     * because a vantage cannot see the primary, or the switchover may be rolled back because a step
-     * is late. Neither harms clients.
+     * Requests a switchover, and waits for it.
+     *
+     * @throws LabFailure if it is refused or rolled back
      */
     public static void carryOut(Lab lab, String primary) {
-        Set<String> answers = new TreeSet<>();
-        Await.until(
-                () -> "a switchover to succeed; results so far: " + answers,
-                PATIENCE.multipliedBy(3),
-                AGAIN,
-                () -> {
-                    give(lab, primary);
-                    SwitchoverRequest answer = awaitEnd(lab);
-                    answers.add(told(answer));
-                    return answer.state() == SwitchoverRequest.State.DONE;
-                });
+        give(lab, primary);
+        SwitchoverRequest answer = awaitEnd(lab);
+        if (answer.state() != SwitchoverRequest.State.DONE) {
+            throw new LabFailure(
+                    "the switchover ended as " + told(answer), "See the coordinators' logs.");
+        }
     }
 
     private static String told(SwitchoverRequest answer) {
