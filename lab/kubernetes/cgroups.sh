@@ -45,10 +45,20 @@ join_cgroups() {
     done <"$state/cgroups"
 }
 
-# delegate_cgroup HOST: in v2, moves this shell to a leaf, so that the kubelet can use controllers below the host's cgroup.
+# delegate_cgroup HOST: moves this shell to a leaf, like systemd's system.slice. In v2, the kubelet can then use controllers below the
+# host's cgroup. In v1, each thread of the kubelet and containerd would otherwise get half as much CPU time as all pods together.
 delegate_cgroup() {
-    local group=/sys/fs/cgroup/kube-$1
-    is_cgroup_v2 || return 0
+    local parent group=/sys/fs/cgroup/kube-$1
+    if ! is_cgroup_v2; then
+        while read -r parent; do
+            group=$parent/kube-$1
+            # The kubelet expects to have the same path in these two hierarchies.
+            [[ -e $group/cpu.shares || -e $group/memory.stat ]] || continue
+            mkdir "$group/init"
+            echo $BASHPID >"$group/init/cgroup.procs"
+        done <"$state/cgroups"
+        return
+    fi
     mkdir "$group/init"
     echo $BASHPID >"$group/init/cgroup.procs"
     enable_controllers "$group"
