@@ -3,17 +3,11 @@
 
 reports() { find "$here" -path '*/target/*-reports/TEST-*.xml' "$@" 2>/dev/null; }
 
-# Sets $tests, $failed and $skipped.
+# Sets $tests, $failed and $skipped. Counts the elements, because a report's own totals omit the tests of nested classes.
 count_tests() {
     read -r tests failed skipped < <(
-        reports -exec grep -hoE -m 1 '<testsuite [^>]*' {} + |
-            awk '{
-                while (match($0, / (tests|failures|errors|skipped)="[0-9]+"/)) {
-                    split(substr($0, RSTART + 1, RLENGTH - 2), pair, "=\"")
-                    sum[pair[1]] += pair[2]
-                    $0 = substr($0, RSTART + RLENGTH)
-                }
-            } END { print sum["tests"] + 0, sum["failures"] + sum["errors"] + 0, sum["skipped"] + 0 }'
+        reports -exec grep -hoE '^ *<(testcase|failure|error|skipped)\b' {} + |
+            awk '{ sum[$1]++ } END { print sum["<testcase"] + 0, sum["<failure"] + sum["<error"], sum["<skipped"] + 0 }'
     )
 }
 
