@@ -13,9 +13,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs in through one PgBouncer once a minute, and every 2 s while that fails, all the way to a new
- * server connection. The admin console shows only existing connections, not whether a new one can
- * be opened.
+ * Logs in through one PgBouncer once a minute, and more often after a first failure, all the way to
+ * a new server connection. The admin console shows only existing connections, not whether a new one
+ * can be opened.
  */
 final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -63,14 +63,12 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
 
     @Override
     public long run() {
-        OutcomeRun run = logins.run();
         if (!open) {
             logins = logins.interrupted();
-        } else if (run == null
-                || !run.answeredWithin(WatchSettings.CALM_POOL_LOGINS, context.clock().nanos())) {
+        } else if (logins.isDue(WatchSettings.CALM_POOL_LOGINS, context.clock().nanos())) {
             logIn();
         }
-        run = logins.run();
+        OutcomeRun run = logins.run();
         boolean failing = run != null && run.outcome() != ProbeOutcome.ANSWERED;
         return (failing ? afterFailure : cadence).nextTick(context.clock().nanos());
     }

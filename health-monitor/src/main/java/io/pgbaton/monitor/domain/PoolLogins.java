@@ -3,6 +3,7 @@ package io.pgbaton.monitor.domain;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,24 @@ public record PoolLogins(
 
     /** The state before the first test login. */
     public static final PoolLogins NONE = new PoolLogins(null, false, null, false);
+
+    /**
+     * Returns whether the next test login is due. The pause after a failure is half of the time for
+     * which logins have failed, because a missing pg_hba.conf line may never be added, and each
+     * attempt costs two TLS handshakes.
+     *
+     * @param longest the pause after a success, and the longest pause after a failure
+     */
+    public boolean isDue(Duration longest, long nanos) {
+        if (run == null) {
+            return true;
+        }
+        long pause =
+                run.outcome() == ProbeOutcome.ANSWERED
+                        ? longest.toNanos()
+                        : Math.min(longest.toNanos(), run.age().toNanos() / 2);
+        return nanos - run.lastNanos() >= pause;
+    }
 
     /** Returns the state while test logins are suspended. */
     public PoolLogins interrupted() {

@@ -6,7 +6,9 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.NodeException.Kind;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -110,5 +112,27 @@ class PoolLoginsTest {
                 List.of(),
                 null,
                 null);
+    }
+
+    @Test
+    void shouldRepeatALastingFailureAsRarelyAsASuccess() {
+        // Given
+        NodeException rejected =
+                new NodeException(NodeException.Kind.REJECTED, "28000", "no pg_hba.conf entry");
+        PoolLogins logins = PoolLogins.NONE;
+        List<Integer> seconds = new ArrayList<>();
+
+        // When
+        for (int second = 0; second < 600; second += 2) {
+            long nanos = Duration.ofSeconds(second).toNanos();
+            if (logins.isDue(Duration.ofMinutes(1), nanos)) {
+                logins = logins.after("m", rejected, Instant.EPOCH, nanos);
+                seconds.add(second);
+            }
+        }
+
+        // Then
+        assertThat(seconds).startsWith(0, 2, 4, 6, 10, 16);
+        assertThat(seconds).filteredOn(second -> second >= 300).hasSize(5);
     }
 }
