@@ -47,7 +47,7 @@ command_tree() {
     mv "$runtime" "$to/lib/pgbaton/runtime"
     cp -r cli/target/pgbaton-cli-*.jar cli/target/lib "$to/lib/pgbaton/cli/"
     install -m 755 share/pgbaton-archive "$to/bin/"
-    cp share/*.sql share/cluster.schema.json "$to/share/pgbaton/"
+    cp share/*.sql share/postgresql.conf share/cluster.schema.json "$to/share/pgbaton/"
     cp -r README.md CHANGELOG.md docs "$to/share/doc/pgbaton/"
     mkdir -p "$to/share/pgbaton/monitoring"
     cp -r monitoring/pgbaton.rules.yml monitoring/dashboards "$to/share/pgbaton/monitoring/"

@@ -32,6 +32,19 @@ begin
   end loop;
 end $$;
 
+-- pgBackRest logs in to this database as the superuser, and its session stays open for the whole backup.
+do $$
+declare
+  timeout text;
+begin
+  for timeout in
+    select name from pg_settings where name in ('statement_timeout', 'transaction_timeout', 'lock_timeout',
+      'idle_session_timeout', 'idle_in_transaction_session_timeout')
+  loop
+    execute format('alter role %s in database postgres set %I to 0', 10::regrole, timeout);
+  end loop;
+end $$;
+
 -- PUBLIC has CONNECT by default, but an administrator may revoke that.
 grant connect on database postgres to ${control};
 grant connect on database postgres to ${monitor};
@@ -51,6 +64,9 @@ do $$ begin
     grant pg_use_reserved_connections to ${control};
   end if;
 end $$;
+
+-- To keep the standbys' short timeout away from the logical subscriptions of the primary.
+grant alter system on parameter wal_receiver_timeout to ${control};
 
 -- For pgbaton cluster remove, which lets the nodes start without etcd.
 grant alter system on parameter pgbaton.removed to ${control};

@@ -34,6 +34,18 @@
         tasks_from: absent
       when: not pgbaton_pgpool_watchdog | default(false) | bool
 
+    - name: Check for the timer that saves pgbaton's etcd keys
+      ansible.builtin.stat:
+        path: /etc/systemd/system/pgbaton-keys.timer
+      register: remove_timer
+
+    - name: Stop that timer, and keep the saved files
+      ansible.builtin.systemd_service:
+        name: pgbaton-keys.timer
+        enabled: false
+        state: stopped
+      when: remove_timer.stat.exists
+
     - name: Remove the pgbaton packages
       ansible.builtin.apt:
         name: [pgbaton-kafka, pgbaton-services, pgbaton]
@@ -46,6 +58,8 @@
         state: absent
       loop:
         - /etc/sudoers.d/pgbaton
+        - /etc/systemd/system/pgbaton-keys.service
+        - /etc/systemd/system/pgbaton-keys.timer
         - /etc/pgbaton/secrets
         - /etc/pgbaton/pgbaton.env
         - /etc/pgbaton/cluster.yaml

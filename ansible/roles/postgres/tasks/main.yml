@@ -35,6 +35,9 @@
         {% endif %}
     creates: "{{ postgres_settings }}/postgresql.conf"
 
+- name: Measure the file system for the WAL
+  ansible.builtin.import_tasks: disk.yml
+
 - name: Write the PostgreSQL configuration
   ansible.builtin.include_role:
     name: pgbaton.cluster.written

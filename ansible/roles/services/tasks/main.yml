@@ -114,6 +114,9 @@
   check_mode: false
   run_once: true
 
+- name: Save pgbaton's etcd keys every day
+  ansible.builtin.include_tasks: keys.yml
+
 - name: Put PostgreSQL's startup under pgbaton's control
   ansible.builtin.include_tasks: streaming.yml
   when: pgbaton_engine == 'streaming'

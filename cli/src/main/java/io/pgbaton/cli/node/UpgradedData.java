@@ -7,12 +7,14 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.operations.upgrade.SideReplication;
 import io.pgbaton.operations.upgrade.UpgradeRefused;
 import io.pgbaton.operations.upgrade.UpgradedCopy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -64,7 +66,11 @@ record UpgradedData(
         directory.replacement().replaceStagingWithUpgradeOutput();
         directory.replacement().archivePreviousData();
         directory.replacement().replaceWithStagedCopy();
-        directory.working().moveIntoPlace(settings("", port), false, Promise.NONE);
+        List<AutoConf.Setting> settings = new ArrayList<>(settings("", port));
+        // The standbys' short timeout would also apply to the subscriptions of this server.
+        settings.add(
+                new AutoConf.Setting("wal_receiver_timeout", Parameters.PRIMARY_RECEIVER_TIMEOUT));
+        directory.working().moveIntoPlace(settings, false, Promise.NONE);
     }
 
     /**

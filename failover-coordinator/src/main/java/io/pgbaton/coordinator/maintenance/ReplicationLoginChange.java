@@ -17,7 +17,8 @@ import org.jboss.logging.Logger;
 /**
  * Makes streaming standbys use the replication role and password file of the cluster file, after
  * those have changed (docs/decisions/0135). A stream is interrupted only if the standby has just
- * logged in to the primary with the new values. Thread-safe.
+ * logged in to the primary with the new values. Also adds the sender timeout to the {@code
+ * primary_conninfo} of an earlier release. Thread-safe.
  */
 final class ReplicationLoginChange {
     private static final Logger LOG = Logger.getLogger(ReplicationLoginChange.class);
@@ -36,8 +37,10 @@ final class ReplicationLoginChange {
     void apply(NodeAccess access, Topology topology, String node) {
         ClusterSpec.Replication login = access.spec().credentials().replication();
         try {
-            if (uses(access, node, login)
-                    || (canLogIn(access, node, topology.primary())
+            String found = readConninfo(access, node);
+            boolean sameLogin = Conninfo.withLogin(found, login).equals(found);
+            if ((sameLogin && Conninfo.withSenderTimeout(found, login).equals(found))
+                    || ((sameLogin || canLogIn(access, node, topology.primary()))
                             && update.setLogin(access, node, topology))) {
                 confirmed.put(node, login);
             }
@@ -46,14 +49,11 @@ final class ReplicationLoginChange {
         }
     }
 
-    private static boolean uses(NodeAccess access, String node, ClusterSpec.Replication login)
-            throws NodeException {
+    private static String readConninfo(NodeAccess access, String node) throws NodeException {
         try (Session session = access.openUnlocked(node)) {
-            String found =
-                    String.valueOf(
-                            session.query("show primary_conninfo", access.timing().step())
-                                    .single());
-            return Conninfo.withLogin(found, login).equals(found);
+            return String.valueOf(
+                            session.query("show primary_conninfo", access.timing().step()).single())
+                    .stripTrailing();
         }
     }
 

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.alerts.GrantsAlert;
@@ -55,6 +56,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
 
     private static final Duration LOGIN_AGAIN = Duration.ofSeconds(5);
+    private static final Duration TIMEOUTS_LATEST = Duration.ofMinutes(2);
     private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
 
     /**
@@ -70,6 +72,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
+    private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts();
     private final NodeDialer dialer;
     private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
@@ -156,6 +159,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                                         node.name()));
             }
         }
+        maintainReceiverTimeouts(promise, topology.primary(), following);
         Set<String> heldOnLine = held.notDiverged(topology.epoch());
         heldOnLine.forEach(book::removeFromRecloneLists);
         left.keySet().removeAll(heldOnLine);
@@ -191,6 +195,25 @@ public final class StreamingMaintenance implements AutoCloseable {
         }
         rejoinedNodes.checkForRejoins(book, topology, following);
         rule.advanceRuleChange(book, topology, evidence, following);
+    }
+
+    private void maintainReceiverTimeouts(Promise promise, String primary, Set<String> following) {
+        for (ClusterSpec.Node node : context.spec().nodes()) {
+            String name = node.name();
+            if (!name.equals(primary) && !following.contains(name)) {
+                receiverTimeouts.forget(name);
+            } else if (receiverTimeouts.isDue(name, promise.epoch())) {
+                chores.retryInBackground(
+                        "receiver-timeout-" + name,
+                        AGAIN,
+                        TIMEOUTS_LATEST,
+                        () ->
+                                receiverTimeouts.apply(
+                                        context.withDialer(LoginLimit.shared().limiting(dialer))
+                                                .access(promise),
+                                        name));
+            }
+        }
     }
 
     private boolean astray(String node, Evidence evidence) {

@@ -55,14 +55,18 @@ public final class ConninfoUpdate {
 
     /**
      * Sets the role and password file with which a standby connects to the primary to those of the
-     * cluster file.
+     * cluster file, and adds the sender timeout if it is missing.
      *
      * @return false if the change is still outstanding
      */
     public boolean setLogin(NodeAccess access, String node, Topology topology)
             throws NodeException {
         ClusterSpec.Replication login = access.spec().credentials().replication();
-        return apply(access, node, topology, found -> Conninfo.withLogin(found, login));
+        return apply(
+                access,
+                node,
+                topology,
+                found -> Conninfo.withSenderTimeout(Conninfo.withLogin(found, login), login));
     }
 
     /** Computes a standby's new {@code primary_conninfo} from the current one. */

@@ -22,8 +22,8 @@ final class PatroniSettings {
            "max_connections": 100, "max_wal_senders": 20, "max_replication_slots": 10,
            "wal_level": "replica", "wal_log_hints": "on", "hot_standby": "on",
            "wal_keep_size": "256MB", "shared_buffers": "64MB", "min_wal_size": "2MB",
-           "wal_receiver_timeout": "3s", "wal_sender_timeout": "3s",
-           "wal_retrieve_retry_interval": "100ms", "tcp_user_timeout": "3s",
+           "wal_receiver_timeout": "3s",
+           "wal_retrieve_retry_interval": "100ms",
            "log_timezone": "UTC", "timezone": "UTC"}}}
         """;
     }

@@ -61,11 +61,9 @@ final class PostgresSettings {
         # Saves a standby that begins to stream the loading of libpq (docs/setup.md).
         shared_preload_libraries = 'libpqwalreceiver'
         wal_receiver_timeout = 3s
-        wal_sender_timeout = 3s
-        tcp_keepalives_idle = 1
-        tcp_keepalives_interval = 1
-        tcp_keepalives_count = 3
-        tcp_user_timeout = 3s
+        tcp_keepalives_idle = 30
+        tcp_keepalives_interval = 10
+        tcp_keepalives_count = 6
         log_line_prefix = '%%m [%%p] %%q%%u@%%d %%a '
         log_timezone = UTC
         timezone = UTC
@@ -95,7 +93,7 @@ final class PostgresSettings {
         return """
         primary_conninfo = 'host=%s port=5432 user=%s passfile=%s application_name=%s \
         connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3 \
-        tcp_user_timeout=3000 dbname=postgres'
+        tcp_user_timeout=3000 options=--wal_sender_timeout=3s dbname=postgres'
         """
                 .formatted(upstream, Secrets.Role.REPLICATION.user(), passFile, name);
     }

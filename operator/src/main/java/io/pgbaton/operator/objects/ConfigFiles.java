@@ -32,8 +32,14 @@ public final class ConfigFiles {
         // PostgreSQL switches WAL files at archive_timeout even if archive_mode is off.
         String removed =
                 blueprint.spec().backup() == null ? "mode|command|timeout" : "mode|command";
+        long quarterOfVolume =
+                blueprint.spec().storage().size().getNumericalAmount().longValue() / 4;
         String postgres =
-                base("postgresql.conf").replaceAll("(?m)^archive_(" + removed + ").*\n", "")
+                base("postgresql.conf")
+                                .replaceAll("(?m)^archive_(" + removed + ").*\n", "")
+                                .replaceFirst(
+                                        "(?m)^(max_slot_wal_keep_size = ).*",
+                                        "$1" + (quarterOfVolume >> 20) + "MB")
                         + POD_SETTINGS;
         String pgbouncer =
                 base("pgbouncer.ini")

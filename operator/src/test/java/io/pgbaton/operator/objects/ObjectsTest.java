@@ -55,7 +55,7 @@ class ObjectsTest {
     void shouldAdaptTheSharedConfigurationFiles() {
         List<ConfigMap> files = ConfigFiles.of(blueprint(""));
         assertThat(files.getFirst().getData().get("postgresql.conf"))
-                .contains("wal_log_hints = on")
+                .contains("wal_log_hints = on", "max_slot_wal_keep_size = 256MB")
                 .doesNotContain("archive_mode", "archive_command", "archive_timeout");
         assertThat(
                         ConfigFiles.of(blueprint("backup: { secret: s3 }"))

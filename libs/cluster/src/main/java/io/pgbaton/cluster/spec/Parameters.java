@@ -28,6 +28,20 @@ public final class Parameters {
                     "max_prepared_transactions",
                     "max_locks_per_transaction");
 
+    /**
+     * What to do about a standby whose {@linkplain #LIMITS limit} is too low, as a clause that
+     * follows its name.
+     */
+    public static final String LOW_LIMIT_ADVICE =
+            "has paused replay because max_connections or a similar limit is lower than on the primary (see its log); do not resume replay,"
+                    + " which would shut it down, but restart it with the primary's value";
+
+    /**
+     * The {@code wal_receiver_timeout} of a primary: PostgreSQL's default. Its unusual spelling
+     * shows that pgbaton has written it, and may remove it.
+     */
+    public static final String PRIMARY_RECEIVER_TIMEOUT = "60000ms";
+
     /** The lists whose items {@code ALTER SYSTEM} quotes one by one (GUC_LIST_QUOTE). */
     private static final Set<String> QUOTED_LISTS =
             Set.of(

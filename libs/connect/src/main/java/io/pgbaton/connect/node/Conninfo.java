@@ -27,7 +27,36 @@ public final class Conninfo {
             Pattern.compile(
                     "^((?:hostaddr=\\S+ )?host=\\S+ port=\\d+) user='(?:[^'\\\\]|\\\\.)*' passfile='(?:[^'\\\\]|\\\\.)*'");
 
+    /**
+     * The server option that makes the primary end the walsender of a silent standby, and ping an
+     * idle one.
+     */
+    private static final String SENDER_TIMEOUT = "--wal_sender_timeout=3s";
+
+    /** Matches the last parameter, as {@link #of} writes it. */
+    private static final Pattern SENDER_OPTIONS =
+            Pattern.compile(" options='" + SENDER_TIMEOUT + "(?:[^'\\\\]|\\\\.)*'$");
+
     private Conninfo() {}
+
+    /**
+     * Returns a connection string with the standby's own {@code wal_sender_timeout}, which releases
+     * before 0.6.0 did not write. A string that pgbaton did not write is returned as it is.
+     */
+    public static String withSenderTimeout(String conninfo, ClusterSpec.Replication replication) {
+        return LOGIN.matcher(conninfo).find() && !SENDER_OPTIONS.matcher(conninfo).find()
+                ? conninfo + senderOptions(replication)
+                : conninfo;
+    }
+
+    /**
+     * Repeats the cluster file's {@code options}, because libpq uses only the last value of a
+     * keyword.
+     */
+    private static String senderOptions(ClusterSpec.Replication replication) {
+        String declared = replication.options().getOrDefault("options", "");
+        return " options=" + Sql.conninfoValue((SENDER_TIMEOUT + " " + declared).strip());
+    }
 
     /**
      * Returns a connection string with another role and password file, and everything else
@@ -49,12 +78,17 @@ public final class Conninfo {
 
     /**
      * Returns whether two values name the same primary and login. They may differ in {@code
-     * hostaddr}, and in the database, which the first release did not write.
+     * hostaddr}, and in the database and the sender timeout, which earlier releases did not write.
      */
     public static boolean same(String found, String wanted) {
-        return withHostaddr(found, null)
-                .replace(DATABASE, "")
-                .equals(withHostaddr(wanted, null).replace(DATABASE, ""));
+        return comparable(found).equals(comparable(wanted));
+    }
+
+    private static String comparable(String conninfo) {
+        return SENDER_OPTIONS
+                .matcher(withHostaddr(conninfo, null))
+                .replaceFirst("")
+                .replace(DATABASE, "");
     }
 
     /**
@@ -98,7 +132,8 @@ public final class Conninfo {
     /**
      * Returns the {@code primary_conninfo} with which a node streams from a primary. It uses the
      * node's name as {@code application_name}, which the primary's {@code
-     * synchronous_standby_names} matches, and sets keepalives that detect a dead host.
+     * synchronous_standby_names} matches, and sets the timeouts with which both ends detect a dead
+     * host.
      */
     public static String of(ClusterSpec spec, String node, String primary) {
         return forReplicationLogin(spec, primary)
@@ -106,6 +141,7 @@ public final class Conninfo {
                 + Sql.conninfoValue(node)
                 + " connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3"
                 + " tcp_user_timeout=3000"
-                + DATABASE;
+                + DATABASE
+                + senderOptions(spec.credentials().replication());
     }
 }

@@ -7,6 +7,7 @@ import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
 import io.pgbaton.connect.dns.HostResolver;
+import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -290,6 +291,15 @@ public final class PgDialer implements NodeDialer {
         properties.put("DateStyle", "ISO");
         if (login.replication()) {
             properties.put("replication", "database");
+        }
+        if (login.replication()
+                || login.applicationName().equals(ControlSession.APPLICATION_NAME)) {
+            // These sessions never pass a pool. After their host is lost, they would hold a WAL
+            // sender or the node's lock.
+            properties.put("tcp_keepalives_idle", "1");
+            properties.put("tcp_keepalives_interval", "1");
+            properties.put("tcp_keepalives_count", "3");
+            properties.put("tcp_user_timeout", "3s");
         }
         return new ResolvedOptions(resolve(address, timeout))
                 .setHost(address.host())

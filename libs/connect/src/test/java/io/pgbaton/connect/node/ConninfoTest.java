@@ -34,4 +34,35 @@ class ConninfoTest {
         assertThat(Conninfo.withLogin("user=r host=pg1", OTHER)).isEqualTo("user=r host=pg1");
         assertThat(Conninfo.withLogin("", OTHER)).isEmpty();
     }
+
+    @Test
+    void shouldAddTheSenderTimeoutOnceToTheValueOfAnEarlierRelease() {
+        // Given
+        ClusterSpec.Replication login = SPEC.credentials().replication();
+        String current = Conninfo.of(SPEC, "pg2", "pg1");
+        String earlier = current.replace(" options='--wal_sender_timeout=3s'", "");
+
+        // Then
+        assertThat(earlier).endsWith("dbname=postgres");
+        assertThat(Conninfo.same(earlier, current)).isTrue();
+        assertThat(Conninfo.same(earlier, Conninfo.of(SPEC, "pg2", "pg3"))).isFalse();
+        assertThat(Conninfo.withSenderTimeout(earlier, login)).isEqualTo(current);
+        assertThat(Conninfo.withSenderTimeout(current, login)).isEqualTo(current);
+        assertThat(Conninfo.withSenderTimeout("", login)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheDeclaredServerOptionsBesideTheSenderTimeout() {
+        // Given
+        ClusterSpec.Replication login =
+                new ClusterSpec.Replication("r", Path.of("/p"), Map.of("options", "-c a='b'"));
+
+        // When
+        String conninfo =
+                Conninfo.withSenderTimeout("host=pg1 port=5432 user='r' passfile='/p'", login);
+
+        // Then
+        assertThat(conninfo).endsWith(" options='--wal_sender_timeout=3s -c a=\\'b\\''");
+        assertThat(Conninfo.withSenderTimeout(conninfo, login)).isEqualTo(conninfo);
+    }
 }

@@ -149,7 +149,8 @@ public final class Grants {
 
     /**
      * Returns whether the only effect of omitting the grant is that a check reports its result as
-     * unknown, or that {@code pgbaton cluster remove} is refused.
+     * unknown, that subscriptions get the standbys' timeout, or that {@code pgbaton cluster remove}
+     * is refused.
      */
     private static boolean isOptional(Grant grant) {
         return Stream.of(
@@ -158,7 +159,8 @@ public final class Grants {
                         "locate_server",
                         "library_files",
                         "unusable_files",
-                        "pgbaton.removed")
+                        "pgbaton.removed",
+                        "wal_receiver_timeout")
                 .anyMatch(grant.statement()::contains);
     }
 

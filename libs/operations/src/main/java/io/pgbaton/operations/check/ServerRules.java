@@ -7,16 +7,19 @@ import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.spec.Reads;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.operations.readiness.AllowedDifferences;
+import io.pgbaton.operations.readiness.ClientTimeouts;
 import io.pgbaton.operations.readiness.DatabaseUsage;
 import io.pgbaton.operations.readiness.ManagedBy;
 import io.pgbaton.operations.readiness.NodeFitness;
 import io.pgbaton.operations.readiness.NodeProfile;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.StandbyComparison;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -162,8 +165,11 @@ final class ServerRules {
         ManagedBy keeper = lead.scope() == null ? ManagedBy.OTHERS : ManagedBy.PATRONI;
         Map<String, NodeProfile> profiles = new TreeMap<>();
         nodes.forEach((name, fitness) -> profiles.put(name, fitness.profile()));
+        List<ReadinessFinding> timeouts = new ArrayList<>();
+        nodes.forEach(
+                (name, fitness) -> timeouts.addAll(ClientTimeouts.of(name, fitness.settings())));
         Readiness readiness =
-                Readiness.of(keeper, spec(), nodes, List.of(), now)
+                Readiness.of(keeper, spec(), nodes, timeouts, now)
                         .and(
                                 new StandbyComparison(
                                                 keeper,

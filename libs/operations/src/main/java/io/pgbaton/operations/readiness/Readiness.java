@@ -1,6 +1,7 @@
 package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.spec.Quantity;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,8 +37,8 @@ public record Readiness(
     public static final Readiness GOOD = new Readiness(List.of());
 
     /**
-     * The WAL sender or receiver timeout above which standbys notice an unresponsive primary later
-     * than the health-monitors do.
+     * The WAL receiver timeout above which standbys notice an unresponsive primary later than the
+     * health-monitors do.
      */
     private static final Duration LATE = Duration.ofSeconds(10);
 
@@ -298,17 +299,18 @@ public record Readiness(
         if (!grants.useful().isEmpty()) {
             found.add(ReadinessFinding.weak(node, missing(grants.useful())));
         }
-        for (String setting : List.of("wal_sender_timeout", "wal_receiver_timeout")) {
-            Duration value = fitness.settings().time(setting);
-            if (value.isZero() || value.compareTo(LATE) > 0) {
-                found.add(
-                        ReadinessFinding.weak(
-                                node,
-                                "%s is %s: an unresponsive primary is detected late; 3s is recommended"
-                                        .formatted(
-                                                setting,
-                                                value.isZero() ? "off" : Quantity.format(value))));
-            }
+        String setting = "wal_receiver_timeout";
+        Duration value = fitness.settings().time(setting);
+        boolean ownValue =
+                fitness.settings().get(setting).next().equals(Parameters.PRIMARY_RECEIVER_TIMEOUT);
+        if (!ownValue && (value.isZero() || value.compareTo(LATE) > 0)) {
+            found.add(
+                    ReadinessFinding.weak(
+                            node,
+                            "%s is %s: an unresponsive primary is detected late; 3s is recommended"
+                                    .formatted(
+                                            setting,
+                                            value.isZero() ? "off" : Quantity.format(value))));
         }
         return found;
     }

@@ -70,6 +70,10 @@ public record ServerSettings(
                                     "wal_keep_size",
                                     "max_slot_wal_keep_size",
                                     IDLE_SLOTS,
+                                    "tcp_user_timeout",
+                                    "tcp_keepalives_idle",
+                                    "tcp_keepalives_interval",
+                                    "tcp_keepalives_count",
                                     "wal_sender_timeout",
                                     "wal_receiver_timeout",
                                     "recovery_min_apply_delay"))

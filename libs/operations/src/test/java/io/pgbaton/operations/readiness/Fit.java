@@ -41,7 +41,7 @@ public final class Fit {
                         "max_wal_size", "1023",
                         "wal_keep_size", "1",
                         "max_slot_wal_keep_size", "-1",
-                        "wal_sender_timeout", "3000",
+                        "wal_sender_timeout", "60000",
                         "wal_receiver_timeout", "3000")
                 .forEach(this::set);
         set("recovery_min_apply_delay", "0");

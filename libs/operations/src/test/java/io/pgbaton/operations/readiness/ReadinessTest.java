@@ -182,7 +182,16 @@ class ReadinessTest {
     @Test
     void shouldReportWhatDelaysTheNextFailoverWithoutBlockingIt() {
         // Given
-        put(1, Fit.node(1).set("wal_sender_timeout", "60000"));
+        put(
+                1,
+                Fit.node(1)
+                        .set(
+                                "wal_receiver_timeout",
+                                "60000",
+                                "60000ms",
+                                "configuration file",
+                                false));
+        put(2, Fit.node(2).set("wal_receiver_timeout", "60000"));
         put(3, Fit.node(3).set("recovery_min_apply_delay", "3600000"));
 
         // When
@@ -192,7 +201,7 @@ class ReadinessTest {
         assertThat(readiness.isCritical()).isFalse();
         assertThat(readiness.messages())
                 .containsExactly(
-                        "pg1: wal_sender_timeout is 1m: an unresponsive primary is detected late; 3s is recommended",
+                        "pg2: wal_receiver_timeout is 1m: an unresponsive primary is detected late; 3s is recommended",
                         "pg3: recovery_min_apply_delay is 1h, and a failover waits for its replay: set promotable: false");
     }
 
