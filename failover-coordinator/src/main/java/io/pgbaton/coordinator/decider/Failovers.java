@@ -29,6 +29,7 @@ final class Failovers {
     private final Refusals refusals;
     private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
     private final StuckPrimary stuck;
+    private final BrokenStorage storage;
     private final UnconfirmedDeath unconfirmed;
     private final Vetoes vetoes;
 
@@ -46,6 +47,7 @@ final class Failovers {
         this.fleet = fleet;
         this.refusals = refusals;
         this.stuck = new StuckPrimary(context, book, refusals, nanos);
+        this.storage = new BrokenStorage(context, book, nanos, Thread::startVirtualThread);
         this.unconfirmed = new UnconfirmedDeath(context, book, refusals, nanos);
         this.vetoes = new Vetoes(context, book, fleet, exposure);
     }
@@ -65,7 +67,8 @@ final class Failovers {
      * are first made to reconnect.
      */
     boolean tryConvict(Topology topology, Judgement judgement, Evidence evidence) {
-        return judgement.verdict().convicts()
+        return storage.testOrConvict(topology, judgement.verdict())
+                || judgement.verdict().convicts()
                 || stuck.redialOrConvict(
                         topology,
                         judgement,

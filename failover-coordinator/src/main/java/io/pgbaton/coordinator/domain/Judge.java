@@ -118,7 +118,7 @@ public final class Judge {
             return new Verdict.ReadOnly();
         }
         if (logins.failing().isPositive()) {
-            return new Verdict.NoLogins(logins.why());
+            return new Verdict.NoLogins(logins.why(), logins.storage());
         }
         if (!primary.refusing().isEmpty()) {
             return new Verdict.Suspected(List.copyOf(primary.refusing().keySet()));

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.domain;
 import io.pgbaton.cluster.domain.VerdictKind;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The diagnosis of a primary, derived from the evidence. Only a verdict that {@link #convicts} the
@@ -66,8 +67,9 @@ public sealed interface Verdict {
      * The primary responds on existing connections, but accepts no new ones.
      *
      * @param why the error that a new login gets
+     * @param storage that error if the server's own storage may be the cause; otherwise null
      */
-    record NoLogins(String why) implements Verdict {}
+    record NoLogins(String why, @Nullable StorageError storage) implements Verdict {}
 
     /** Two or more nodes accept writes. */
     record SplitBrain(List<String> writable) implements Verdict {}

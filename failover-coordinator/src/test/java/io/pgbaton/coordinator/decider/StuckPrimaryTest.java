@@ -84,7 +84,7 @@ class StuckPrimaryTest {
         // Given
         Judgement shut =
                 new Judgement(
-                        new Verdict.NoLogins("no answer"),
+                        new Verdict.NoLogins("no answer", null),
                         Map.of(),
                         "serves, but",
                         List.of(),

@@ -61,7 +61,7 @@ class RedialingTest {
         // Given
         Judgement shut =
                 new Judgement(
-                        new Verdict.NoLogins("57P03"),
+                        new Verdict.NoLogins("57P03", null),
                         Map.of(),
                         "shut",
                         List.of(),

@@ -15,6 +15,7 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
+import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.io.IOException;
@@ -202,6 +203,38 @@ class VerdictIT {
             declareAsUsual();
         }
         reports.awaitResolved("no-logins", old);
+        Health.await(lab);
+    }
+
+    /** The voters can still stream, and without {@code global} they can even reconnect. */
+    @ParameterizedTest
+    @Tag("long-monitoring")
+    @ValueSource(strings = {"base global", "base"})
+    void shouldReplaceAPrimaryThatCannotOpenItsFiles(String directories) {
+        // Given
+        String old = before.primary();
+        String chmod = "cd %s/data && chmod -R %%s %s".formatted(lab.run().of(old), directories);
+        try {
+            // When
+            Commands.run("sh", "-c", chmod.formatted("a-rw"));
+
+            // Then
+            awaitAnotherPrimaryThan(old);
+            await().atMost(SOON)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(reports.events())
+                                            .anyMatch(
+                                                    event ->
+                                                            event instanceof RecoveryStarted started
+                                                                    && started.reason()
+                                                                            .startsWith(
+                                                                                    "no-logins: ")));
+        } finally {
+            lab.kill(old);
+            Commands.run("sh", "-c", chmod.formatted("u+rw"));
+            lab.restart(old);
+        }
         Health.await(lab);
     }
 
