@@ -168,8 +168,8 @@ final class Term implements Runnable {
     }
 
     /**
-     * Returns whether only new observations, which wake the decider, can lead to a verdict. That is
-     * typical of an overload, which frequent rounds would add to.
+     * Returns whether a verdict needs new observations. Their arrival wakes the decider, so
+     * frequent rounds would only add to the overload that usually causes this state.
      */
     private boolean awaitsEvidence() {
         ClusterSpec spec = decider.view().map(ClusterView::spec).orElse(null);

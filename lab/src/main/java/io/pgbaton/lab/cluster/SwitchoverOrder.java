@@ -53,11 +53,11 @@ public final class SwitchoverOrder {
         SwitchoverRequest answer = awaitEnd(lab);
         if (answer.state() != SwitchoverRequest.State.DONE) {
             throw new LabFailure(
-                    "the switchover ended as " + told(answer), "See the coordinators' logs.");
+                    "the switchover ended as " + describe(answer), "See the coordinators' logs.");
         }
     }
 
-    private static String told(SwitchoverRequest answer) {
+    private static String describe(SwitchoverRequest answer) {
         SwitchoverReport report = answer.report();
         return "%s: %s %s"
                 .formatted(
