@@ -212,6 +212,7 @@ components:
                 a: 2026-11-21T09:30:00.043456Z
               lagSeconds: 0.08
               delayed: true
+              limitTooLow: false
             heartbeat:
               epoch: 1
               outcome: COMMITTED

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param lagSeconds on a standby, the age of the latest replayed heartbeat, by the monitor's clock
  * @param delayed whether the node is a delayed standby ({@code recovery_min_apply_delay}); null if
  *     the monitor does not report this
+ * @param limitTooLow whether the node has paused replay by itself, because {@code max_connections}
+ *     or a similar limit is lower than on its primary; null if the monitor does not report this
  */
 public record NodeState(
         boolean inRecovery,
@@ -45,7 +47,48 @@ public record NodeState(
         List<Sender> senders,
         Map<String, Instant> heartbeats,
         @Nullable Double lagSeconds,
-        @Nullable Boolean delayed) {
+        @Nullable Boolean delayed,
+        @Nullable Boolean limitTooLow) {
+
+    /** Creates a state that does not report why replay is paused. */
+    public NodeState(
+            boolean inRecovery,
+            int timeline,
+            @Nullable String writeLsn,
+            @Nullable String receiveLsn,
+            @Nullable String replayLsn,
+            boolean replayPaused,
+            boolean readOnly,
+            String synchronousStandbyNames,
+            @Nullable String promised,
+            String systemIdentifier,
+            int serverVersion,
+            List<String> pendingRestart,
+            @Nullable Receiver receiver,
+            List<Sender> senders,
+            Map<String, Instant> heartbeats,
+            @Nullable Double lagSeconds,
+            @Nullable Boolean delayed) {
+        this(
+                inRecovery,
+                timeline,
+                writeLsn,
+                receiveLsn,
+                replayLsn,
+                replayPaused,
+                readOnly,
+                synchronousStandbyNames,
+                promised,
+                systemIdentifier,
+                serverVersion,
+                pendingRestart,
+                receiver,
+                senders,
+                heartbeats,
+                lagSeconds,
+                delayed,
+                null);
+    }
 
     /** Creates a state that does not report whether the node is a delayed standby. */
     public NodeState(

@@ -153,7 +153,8 @@ final class Examples {
                 List.of(new NodeState.Sender("pg3", "streaming", "quorum", "0/5000148", 0)),
                 Map.of("a", T0.minusMillis(80)),
                 0.08,
-                true);
+                true,
+                false);
     }
 
     private static Map<String, Long> steps() {

@@ -103,6 +103,7 @@ final class ScriptedNodes implements NodeDialer {
         row.put("can_promised", "f");
         row.put("can_heartbeats", "f");
         row.put("delayed", "f");
+        row.put("limit_too_low", "f");
         List<@Nullable String> values = new ArrayList<>(row.values());
         return new Rows(List.copyOf(row.keySet()), List.of(values));
     }

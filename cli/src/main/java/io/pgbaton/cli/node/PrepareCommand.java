@@ -2,11 +2,14 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.UnknownEngine;
 import io.pgbaton.cluster.store.DeclaredFile;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.store.Versioned;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -107,8 +110,10 @@ final class PrepareCommand implements Callable<Integer> {
         try (Store store = top.store()) {
             int status = new PreparationLoop(top, store, directory, options, this::tell).prepare();
             if (status == 0) {
-                new StartParameters(directory, options.newBinaries(), this::tell)
-                        .prepare(declaredParameters(store));
+                StartParameters parameters =
+                        new StartParameters(directory, options.newBinaries(), this::tell);
+                parameters.keepLimitsOfStandbys(node, parameterReport(store));
+                parameters.prepare(declaredParameters(store));
                 StartTokens.issue(
                         store, () -> top.cluster(store), node, directory.data(), now(), this::tell);
             }
@@ -128,6 +133,14 @@ final class PrepareCommand implements Callable<Integer> {
         } catch (StoreUnavailable | CommandException e) {
             // The node's own record is enough for a rollback.
             return Map.of();
+        }
+    }
+
+    private @Nullable ParameterReport parameterReport(Store store) {
+        try {
+            return store.get(Key.parameters(top.cluster(store))).map(Versioned::value).orElse(null);
+        } catch (StoreUnavailable | CommandException e) {
+            return null;
         }
     }
 

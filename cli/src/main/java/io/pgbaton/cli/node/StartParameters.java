@@ -2,6 +2,7 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.ManagedParameters;
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.store.Json;
 import java.io.IOException;
@@ -11,13 +12,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The last step before a server starts, which keeps {@code spec.parameters} from preventing the
- * start (docs/parameters.md). It changes nothing on a node without such parameters.
+ * The last step before a server starts, which keeps parameters from preventing the start, or from
+ * pausing the replay of a standby (docs/parameters.md).
  */
 final class StartParameters {
 
@@ -87,20 +90,89 @@ final class StartParameters {
         }
     }
 
-    /** Delays a lower limit until the standby has replayed the primary's change to that value. */
+    /**
+     * Gives a standby the limits that its WAL requires, without which it would not start. This
+     * delays a lower limit until the standby has replayed the primary's change, and raises one for
+     * which it has paused its replay.
+     */
     private void keepLimitsOfPrimary() {
-        for (String name : Parameters.LIMITS) {
-            if (record.entries().containsKey(name)) {
-                int needed =
-                        binaries.readControlFile(directory.data()).limits().getOrDefault(name, 0);
-                if (configured(name).filter(now -> now < needed).isPresent()) {
-                    set(
-                            name,
-                            Integer.toString(needed),
-                            "because a standby needs at least its primary's value");
-                }
-            }
+        recordedLimits()
+                .forEach(
+                        (name, needed) -> {
+                            if (configured(name).filter(now -> now < needed).isPresent()) {
+                                set(
+                                        name,
+                                        needed.toString(),
+                                        "because a standby needs at least its primary's value");
+                            }
+                        });
+    }
+
+    /**
+     * Delays a higher limit on a primary until all standbys run with it, because they would pause
+     * their replay.
+     *
+     * @param report the decider's latest comparison of the nodes' parameters; null if it is unknown
+     */
+    void keepLimitsOfStandbys(String node, @Nullable ParameterReport report) {
+        if (directory.isStandby()
+                || Parameters.LIMITS.stream().noneMatch(record.entries()::containsKey)) {
+            return;
         }
+        try {
+            recordedLimits()
+                    .forEach(
+                            (name, recorded) -> {
+                                ManagedParameters.Entry entry = record.entries().get(name);
+                                if (entry != null
+                                        && !(report != null
+                                                && othersRunWith(report, node, name, entry))) {
+                                    keepPreviousValue(name, entry.fallback(), recorded);
+                                }
+                            });
+        } catch (CommandException e) {
+            log.accept("starts without a check of its limits: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Uses the higher of two records of the previous value. The decider may not have updated the
+     * fallback since the last start, and after a restore or a major upgrade the control file has
+     * the values of a temporary server.
+     */
+    private void keepPreviousValue(String name, @Nullable String fallback, int inControlFile) {
+        if (fallback == null || !fallback.matches("\\d{1,9}")) {
+            return;
+        }
+        int previous = Math.max(Integer.parseInt(fallback), inControlFile);
+        if (configured(name).filter(next -> next > previous).isPresent()) {
+            set(
+                    name,
+                    Integer.toString(previous),
+                    "because a standby may still run with that value; pgbaton restart raises it in the right order");
+        }
+    }
+
+    private static boolean othersRunWith(
+            ParameterReport report, String node, String name, ManagedParameters.Entry entry) {
+        return Objects.equals(report.declared().get(name), entry.value())
+                && report.nodes().stream()
+                        .filter(other -> !other.node().equals(node))
+                        .allMatch(
+                                other ->
+                                        other.unknown() == null
+                                                && !other.pendingRestart().contains(name)
+                                                && !other.drift().containsKey(name));
+    }
+
+    /**
+     * Returns the limits in the control file: on a primary those of its last run, and on a standby
+     * those of its primary.
+     */
+    private Map<String, Integer> recordedLimits() {
+        return Files.exists(directory.data().resolve("global/pg_control"))
+                ? new TreeMap<>(binaries.readControlFile(directory.data()).limits())
+                : Map.of();
     }
 
     /** Rolls back one parameter if that is enough, and otherwise all that need a restart. */
@@ -160,7 +232,9 @@ final class StartParameters {
 
     private void set(String name, String value, String why) {
         conf.set(name, value);
-        conf.set(ManagedParameters.SETTING, Json.write(record));
+        if (!record.equals(ManagedParameters.NONE)) {
+            conf.set(ManagedParameters.SETTING, Json.write(record));
+        }
         Path file = directory.data().resolve(DataFiles.AUTO_CONF);
         Path temporary = file.resolveSibling(DataFiles.AUTO_CONF + ".tmp");
         try {

@@ -157,12 +157,25 @@ public final class Vetoes {
             return new Forecast.Succession.Nobody(
                     "the primary's failure could not be confirmed: " + judgement.reason(), false);
         }
+        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+        String primary = topology.primary();
+        List<String> blocked =
+                context.restart().unavailableReason().isEmpty()
+                        ? List.of()
+                        : topology.voters().stream()
+                                .filter(evidence::hasTooLowLimit)
+                                .sorted()
+                                .toList();
+        Evidence revocable = evidence.without(blocked);
+        if (DryCheck.checkAutomatic(context.spec(), rules, revocable, primary, primary)
+                .isPresent()) {
+            return new Forecast.Succession.Nobody(
+                    "an operator must first restart %s with the primary's limits"
+                            .formatted(String.join(" and ", blocked)),
+                    false);
+        }
         return new Forecast.Succession.Of(
-                DryCheck.successors(
-                        context.spec(),
-                        Quorum.rules(topology, book.epochs()),
-                        evidence,
-                        topology.primary()));
+                DryCheck.successors(context.spec(), rules, revocable, primary));
     }
 
     /**

@@ -149,6 +149,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         if (advanceRestoreIfRunning(round.from()) || handleOutdatedEtcd(round.from(), evidence)) {
             return;
         }
+        upkeep.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
             tell(round);
         }

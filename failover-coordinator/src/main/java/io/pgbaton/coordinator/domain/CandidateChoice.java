@@ -20,8 +20,8 @@ import java.util.TreeSet;
 /**
  * Step 5 of a recovery: chooses the new primary and its quorum rule. Has no side effects.
  *
- * <p>The furthest WAL position among the revoked voters (R) decides (I5). Region and priority only
- * break ties: a preferred node is never promoted if it is behind another one.
+ * <p>The furthest WAL position among the revoked voters (R) decides (I5). Limits, region and
+ * priority only break ties: a preferred node is never promoted if it is behind another one.
  */
 public final class CandidateChoice {
 
@@ -108,9 +108,11 @@ public final class CandidateChoice {
                     .objection()
                     .ifPresentOrElse(o -> against.put(r.node(), o), () -> legal.add(r));
         }
+        Comparator<Revoked> followable =
+                Comparator.comparing(r -> voters.values().stream().anyMatch(r::hasHigherLimitThan));
         Optional<Revoked> best =
                 legal.stream()
-                        .min(Comparator.comparing(Revoked::node, preference(spec, oldPrimary)));
+                        .min(followable.thenComparing(Revoked::node, preference(spec, oldPrimary)));
         if (best.isEmpty()) {
             return new Outcome.Refused(Veto.BEST_NOT_PROMOTABLE, against);
         }

@@ -105,4 +105,12 @@ public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
         }
         return Duration.ofMillis(Math.round(slowest));
     }
+
+    /**
+     * Returns whether a standby is known to have paused replay because one of its limits is lower
+     * than its primary's.
+     */
+    public boolean hasTooLowLimit(String node) {
+        return state(node).filter(state -> Boolean.TRUE.equals(state.limitTooLow())).isPresent();
+    }
 }

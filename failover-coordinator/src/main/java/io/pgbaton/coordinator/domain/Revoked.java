@@ -2,6 +2,8 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.WalPosition;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param systemIdentifier the standby's system identifier
  * @param serverVersion {@code server_version_num}
  * @param delayed whether the standby deliberately applies WAL with a delay
+ * @param limits the values of {@link io.pgbaton.cluster.spec.Parameters#LIMITS}, in that order
  */
 public record Revoked(
         String node,
@@ -23,7 +26,8 @@ public record Revoked(
         @Nullable String restoreCommand,
         String systemIdentifier,
         int serverVersion,
-        boolean delayed) {
+        boolean delayed,
+        List<Integer> limits) {
 
     /** Every WAL segment ends at a multiple of this many bytes, whatever the segment size. */
     private static final long SEGMENT = 1L << 20;
@@ -39,5 +43,10 @@ public record Revoked(
         return torn && position.end().bytes() % SEGMENT != 0
                 ? new WalPosition(position.marker(), position.history(), replayed)
                 : position;
+    }
+
+    /** Returns whether the other standby would pause its replay if this one were promoted [T17]. */
+    boolean hasHigherLimitThan(Revoked other) {
+        return IntStream.range(0, limits.size()).anyMatch(i -> limits.get(i) > other.limits.get(i));
     }
 }

@@ -23,6 +23,7 @@ public final class ClusterMaintenance implements AutoCloseable {
     private final JournalStore book;
     private final StreamingMaintenance maintenance;
     private final RejoinRestarts restarts;
+    private final LimitRestarts limitRestarts;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final ParameterMaintenance parameters;
 
@@ -35,6 +36,8 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.book = book;
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
         this.restarts = new RejoinRestarts(context);
+        this.limitRestarts =
+                new LimitRestarts(context, System::nanoTime, Thread::startVirtualThread);
         this.parameters =
                 new ParameterMaintenance(
                         context.withDialer(LoginLimit.shared().limiting(decider.dialer())),
@@ -60,6 +63,15 @@ public final class ClusterMaintenance implements AutoCloseable {
     /** Repoints standbys that do not follow the primary, and keeps the quorum rule up to date. */
     public void repairStandbysAndRule(Topology topology, Evidence evidence) {
         maintenance.maintain(book, topology, evidence);
+    }
+
+    /**
+     * Restarts the standbys that cannot replay with their current limits, whatever the verdict.
+     *
+     * @param recovering whether a journal is open
+     */
+    public void restartBlockedStandbys(Evidence evidence, boolean recovering) {
+        limitRestarts.restartBlockedStandbys(evidence, recovering);
     }
 
     /** Fences every node other than the primary that accepts writes, whatever the verdict. */

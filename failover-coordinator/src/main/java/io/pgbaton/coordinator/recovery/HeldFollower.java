@@ -95,7 +95,7 @@ final class HeldFollower {
         } else if (objection != null && paused && !operatorPaused && !objection.diverged()) {
             // A pause left over from a revocation would keep the standby from replaying the
             // marker.
-            control.execute("select pg_wal_replay_resume()");
+            control.execute(ReplayMode.RESUME);
         }
         return new Result(
                 new HeldStandby(replayed, end, operatorPaused, objection == null), objection);
@@ -154,7 +154,7 @@ final class HeldFollower {
 
     private void repoint(boolean resume, @Nullable String restoreCommand) throws NodeException {
         if (resume) {
-            control.execute("select pg_wal_replay_resume()");
+            control.execute(ReplayMode.RESUME);
         }
         new Repointing(access).repoint(control, rule, restoreCommand);
     }

@@ -4,7 +4,9 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.WalPosition;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.connect.node.ControlSession;
+import io.pgbaton.connect.node.LimitPause;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
@@ -13,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +53,10 @@ public final class Revocation {
                    pg_get_wal_replay_pause_state() as pause,
                    (select count(*) from %1$s where backend_type = 'walreceiver')
                      as receivers,
-                   (select wait_event from %1$s where backend_type = 'startup') as waits
+                   (select wait_event from %1$s where backend_type = 'startup') as waits,
+                   %2$s as blocked
             """
-                    .formatted(ServerProcesses.ALL);
+                    .formatted(ServerProcesses.ALL, LimitPause.CONDITION);
 
     public static final String REPLAY =
             """
@@ -66,8 +71,13 @@ public final class Revocation {
             select (select system_identifier::text from pg_control_system()) as system,
                    current_setting('server_version_num') as version,
                    current_setting('recovery_min_apply_delay') <> '0' as delayed,
-                   pg_last_wal_replay_lsn()::text as replayed
-            """;
+                   pg_last_wal_replay_lsn()::text as replayed,
+                   concat_ws(' ', %s) as limits
+            """
+                    .formatted(
+                            Parameters.LIMITS.stream()
+                                    .map(name -> "current_setting('" + name + "')")
+                                    .collect(Collectors.joining(", ")));
 
     private static final Logger LOG = Logger.getLogger(Revocation.class);
 
@@ -252,7 +262,7 @@ public final class Revocation {
             control.set("primary_slot_name", "");
         }
         if (paused) {
-            control.execute("select pg_wal_replay_resume()");
+            control.execute(ReplayMode.RESUME);
             now = state(control);
         }
         if (waitsPaused(now) && !poll.until(() -> !waitsPaused(state(control)))) {
@@ -270,7 +280,7 @@ public final class Revocation {
         if (!ended) {
             throw new NotRevoked(WOULD_NOT_PAUSE);
         }
-        Rows replay = control.execute("select pg_wal_replay_resume()", REPLAY).getLast();
+        Rows replay = control.execute(ReplayMode.RESUME, REPLAY).getLast();
         if (delayed[0]) {
             throw flagAsHeld(control, files, true, false);
         }
@@ -316,7 +326,7 @@ public final class Revocation {
                 if (!receiver) {
                     return true;
                 }
-                control.execute("select pg_wal_replay_resume()");
+                control.execute(ReplayMode.RESUME);
             }
             case "not paused" -> {
                 if (!receiver) {
@@ -332,8 +342,16 @@ public final class Revocation {
         return "RecoveryPause".equals(state.get(0, "waits"));
     }
 
+    /**
+     * Reads the state of the handshake. Fails if the standby must be restarted before it can be
+     * revoked [T17].
+     */
     private static Rows state(ControlSession control) throws NodeException {
-        return control.execute(STATE);
+        Rows state = control.execute(STATE);
+        if ("t".equals(state.get(0, "blocked"))) {
+            throw new NodeException(NodeException.Kind.REJECTED, null, Parameters.LOW_LIMIT_ADVICE);
+        }
+        return state;
     }
 
     /**
@@ -390,6 +408,9 @@ public final class Revocation {
                 restore,
                 String.valueOf(facts.get(0, "system")),
                 Integer.parseInt(String.valueOf(facts.get(0, "version"))),
-                "t".equals(facts.get(0, "delayed")));
+                "t".equals(facts.get(0, "delayed")),
+                Stream.of(String.valueOf(facts.get(0, "limits")).split(" ", -1))
+                        .map(Integer::valueOf)
+                        .toList());
     }
 }

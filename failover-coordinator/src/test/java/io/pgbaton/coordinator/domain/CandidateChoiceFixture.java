@@ -28,6 +28,7 @@ final class CandidateChoiceFixture {
                 null,
                 system,
                 version,
-                delayed);
+                delayed,
+                List.of());
     }
 }

@@ -38,7 +38,8 @@ class RevokedTest {
                         null,
                         "7",
                         170_000,
-                        false);
+                        false,
+                        List.of());
 
         // When
         boolean held = line.containsPrefix(standby.comparablePosition());

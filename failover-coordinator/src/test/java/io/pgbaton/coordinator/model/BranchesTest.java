@@ -295,7 +295,8 @@ class BranchesTest {
     }
 
     private static Revoked revoked(String node, Wal log) {
-        return new Revoked(node, position(log), new Lsn(log.end()), null, "7", 170011, false);
+        return new Revoked(
+                node, position(log), new Lsn(log.end()), null, "7", 170011, false, List.of());
     }
 
     private static WalPosition position(Wal log) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that each known dead end (H1 to H9) occurs when its fix is disabled, and that the cluster
+ * Tests that each known dead end (H1 to H10) occurs when its fix is disabled, and that the cluster
  * recovers otherwise. The last test covers a state in which the cluster must not recover.
  */
 class DeadEndsTest {
@@ -271,6 +271,58 @@ class DeadEndsTest {
                 },
                 "v",
                 "w");
+    }
+
+    /** H10: the primary was restarted with a higher limit, and is then permanently lost. */
+    @Test
+    void shouldRestartStandbysWhoseLimitIsTooLow() {
+        closedWithout(
+                WorldSetup.of(3, 1).withLimits(),
+                DeadEndsTest::lostWithHigherLimit,
+                new String[] {"p"},
+                Fix.LIMIT_RESTARTED);
+    }
+
+    /** H10: the revocation must not resume the replay of those standbys. */
+    @Test
+    void T17_shouldNotShutDownStandbysWhoseLimitIsTooLow() {
+        // Given
+        Scenario off = Scenario.in(WorldSetup.of(3, 1).withLimits().without(Fix.LIMIT_RECOGNIZED));
+        Scenario on = Scenario.in(WorldSetup.of(3, 1).withLimits());
+
+        // When
+        lostWithHigherLimit(off);
+        lostWithHigherLimit(on);
+
+        // Then
+        assertThat(off.violation()).as(off.told()).contains("shuts down");
+        assertThat(on.violation()).as(on.told()).isEmpty();
+    }
+
+    /** H10: only v was restarted with the higher limit. w has the same WAL, and v can follow it. */
+    @Test
+    void shouldPreferACandidateThatTheOthersCanFollowWithTheirLimits() {
+        // Given
+        Scenario scenario = Scenario.in(WorldSetup.of(3, 1).withLimits());
+        restartWithHigherLimit(scenario, "v");
+
+        // When
+        scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
+
+        // Then
+        assertThat(scenario.world().etcd.topology().primary()).as(scenario.told()).isEqualTo("w");
+    }
+
+    private static void lostWithHigherLimit(Scenario scenario) {
+        restartWithHigherLimit(scenario, "p");
+        scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
+    }
+
+    private static void restartWithHigherLimit(Scenario scenario, String node) {
+        scenario.event(Move.Event.KILLED, node)
+                .event(Move.Event.RAISED, node)
+                .event(Move.Event.STARTS, node)
+                .run();
     }
 
     private static void killedInMidPromotion(Scenario scenario) {

@@ -85,6 +85,10 @@ enum Fix {
     UNFOLLOWED_FORGOTTEN,
     /** I10: the next decider continues a recovery whose journal is open. */
     JOURNAL_RESUMED,
+    /** H10: replay is not resumed on a standby that has paused it because of a limit. */
+    LIMIT_RECOGNIZED,
+    /** H10: such a standby is restarted, and gets the higher limit. */
+    LIMIT_RESTARTED,
     /**
      * I15: a site keeps the primary role only after raising the promise of every remote node, not
      * only that of y.

@@ -85,6 +85,8 @@ class HistoriesTest {
                 WorldSetup.of(4, 2).withEarlyFence().lagging(all),
                 WorldSetup.of(4, 1).withEarlyFence().lagging(all),
                 WorldSetup.of(4, 2).voters("v", "w").lagging(all),
+                WorldSetup.of(3, 1).withEarlyFence().withLimits().lagging(all),
+                WorldSetup.of(4, 2).withLimits().lagging(all),
                 WorldSetup.of(3, 1).withEarlyFence().withCopies().lagging(all),
                 WorldSetup.of(5, 2).withEarlyFence().withCopies().lagging(all));
     }

@@ -165,6 +165,7 @@ final class ModelHistory {
             case 12, 13, 14 -> new Move.Link(false);
             case 15, 16 -> somewhere(new Move.Stop());
             case 17, 18 -> world.cluster.setup.copies() ? new Move.Redirect(node()) : null;
+            case 19, 20, 21, 22, 23 -> Move.OfNode.of(Move.Event.RAISED, node());
             default -> null;
         };
     }

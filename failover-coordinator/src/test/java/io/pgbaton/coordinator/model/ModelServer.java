@@ -113,6 +113,7 @@ final class ModelServer {
         return line.length() <= 90 ? line : line.substring(0, 90) + "...";
     }
 
+    private static final String HANDSHAKE = "standby,pause,receivers,waits,blocked";
     private static final Pattern SET =
             Pattern.compile("alter system set (\\S+) = '((?:[^']|'')*)'");
     private static final Pattern RESET = Pattern.compile("alter system reset (\\S+)");
@@ -256,17 +257,16 @@ final class ModelServer {
             return quiet(ModelServer::pause);
         }
         if (sql.contains("pg_wal_replay_resume()")) {
-            return quiet(
-                    s -> {
-                        Node node = s.change();
-                        node.pauseAsked = false;
-                        node.paused = false;
-                        return Reply.one("");
-                    });
+            return quiet(ModelServer::resume);
         }
         if (sql.contains("as delays")) {
             // The model has neither replay delays nor operators who pause replay.
-            return look(s -> Reply.row("paused,delays", s.state().pauseAsked ? "t" : "f", "f"));
+            return look(
+                    s ->
+                            Reply.row(
+                                    "paused,delays",
+                                    s.state().pauseAsked && !s.state().limitTooLow() ? "t" : "f",
+                                    "f"));
         }
         if (sql.contains("as receivers")) {
             return waits(OnTimeout.FAILS, ModelServer::handshake);
@@ -277,7 +277,14 @@ final class ModelServer {
         }
         if (sql.contains("as delayed")) {
             return look(
-                    s -> Reply.row("system,version,delayed,replayed", "7", "170011", "f", end(s)));
+                    s ->
+                            Reply.row(
+                                    "system,version,delayed,replayed,limits",
+                                    "7",
+                                    "170011",
+                                    "f",
+                                    end(s),
+                                    s.state().highLimit ? "200" : "100"));
         }
         if (sql.contains("greatest(pg_last_wal_receive_lsn()")) {
             return look(s -> WalResponses.position(s.state().log, reportsMarkersTruthfully(s)));
@@ -329,20 +336,28 @@ final class ModelServer {
         Node node = s.state();
         boolean receiver = node.from >= 0;
         if (!s.has(Fix.HANDSHAKE)) {
-            return receiver
-                    ? null
-                    : Reply.row("standby,pause,receivers,waits", "t", "paused", "0", "none");
+            return receiver ? null : Reply.row(HANDSHAKE, "t", "paused", "0", "none", "f");
+        }
+        if (node.limitTooLow()) {
+            return Reply.row(
+                    HANDSHAKE,
+                    "t",
+                    "paused",
+                    receiver ? "1" : "0",
+                    "none",
+                    s.has(Fix.LIMIT_RECOGNIZED) ? "t" : "f");
         }
         boolean wait = node.pauseAsked ? !node.paused : receiver;
         if (wait && node.standby) {
             return null;
         }
         return Reply.row(
-                "standby,pause,receivers,waits",
+                HANDSHAKE,
                 node.standby ? "t" : "f",
                 node.paused ? "paused" : "not paused",
                 receiver ? "1" : "0",
-                "none");
+                "none",
+                "f");
     }
 
     private static @Nullable Reply seen(Sent s) {
@@ -361,6 +376,21 @@ final class ModelServer {
             timeline++;
         }
         return Reply.row("standby,segment", "f", "%08X0000000000000003".formatted(timeline));
+    }
+
+    /**
+     * Resumes replay. The statement excludes a standby that has paused because of its limit, which
+     * would shut down [T17].
+     */
+    private static Reply resume(Sent s) {
+        if (!s.state().limitTooLow()) {
+            Node node = s.change();
+            node.pauseAsked = false;
+            node.paused = false;
+        } else if (!s.has(Fix.LIMIT_RECOGNIZED)) {
+            s.world.violation = "resuming replay shuts down " + s.name();
+        }
+        return Reply.one("");
     }
 
     private static Reply promote(Sent s, String mine) {

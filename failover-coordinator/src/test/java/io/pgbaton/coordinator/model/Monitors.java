@@ -63,7 +63,7 @@ final class Monitors {
                 null,
                 null,
                 null,
-                now.paused,
+                now.paused || now.limitTooLow(),
                 now.readOnly,
                 now.names.text(),
                 now.promised,
@@ -73,7 +73,9 @@ final class Monitors {
                 receiver(world, now),
                 List.of(),
                 Map.of(),
-                null);
+                null,
+                false,
+                now.limitTooLow());
     }
 
     private static NodeState.@Nullable Receiver receiver(World world, Node now) {

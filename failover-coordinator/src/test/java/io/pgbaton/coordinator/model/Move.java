@@ -26,6 +26,7 @@ sealed interface Move {
         PROMOTED("promotion takes effect:"),
         DIES_PROMOTING("KILLED between standby.signal's removal and the timeline switch:"),
         KILLED("KILLED:"),
+        RAISED("max_connections is raised for the next start:"),
         STARTS("starts as it is:"),
         PREPARED("prepared, and starts:");
 

@@ -137,6 +137,7 @@ final class Moves {
                     Move.Event.LOSES_STREAM,
                     Move.Event.DIES_PROMOTING,
                     Move.Event.KILLED,
+                    Move.Event.RAISED,
                     Move.Event.STARTS,
                     Move.Event.PREPARED);
 
@@ -158,6 +159,7 @@ final class Moves {
                         event == Move.Event.PREPARED
                                 && (world.nodes[i].up
                                         || world.nodes[i].standby
+                                                && !world.nodes[i].limitTooLow()
                                                 && world.farEtcd == null
                                                 && !ModelDecider.onRecord(world, i));
                 if (!same) {

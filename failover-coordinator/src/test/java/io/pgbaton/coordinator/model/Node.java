@@ -43,6 +43,9 @@ final class Node implements Cloneable {
 
     Wal log;
 
+    /** Whether the node runs with the higher {@code max_connections}, or will at its next start. */
+    boolean highLimit;
+
     // --- the configuration files
     String promised = "";
     Upstream fileUpstream = Upstream.NONE;
@@ -129,6 +132,24 @@ final class Node implements Cloneable {
         readOnly = fileReadOnly;
     }
 
+    /**
+     * Returns whether the node has paused its replay because of its limit, or cannot start for that
+     * reason [T17].
+     */
+    boolean limitTooLow() {
+        return standby && log.needsHighLimit && !highLimit;
+    }
+
+    /**
+     * Writes the record that announces a higher limit, if the node is a primary that has not done
+     * so.
+     */
+    void announceLimit(String self) {
+        if (!standby && highLimit && !log.needsHighLimit) {
+            log = log.then(Wal.Kind.LIMIT, log.epoch, self);
+        }
+    }
+
     void disconnect() {
         from = -1;
         receiverEnds = false;
@@ -146,6 +167,7 @@ final class Node implements Cloneable {
         startupToRead = false;
         followed = Upstream.NONE;
         log = log.then(Wal.Kind.PROMOTION, promotedFor, self);
+        announceLimit(self);
     }
 
     /** Invalidates the cached hash before a change, and returns this node. */
@@ -186,6 +208,7 @@ final class Node implements Cloneable {
                 | (pauseAsked ? 128 : 0)
                 | (paused ? 256 : 0)
                 | (receiverEnds ? 512 : 0)
-                | (halfPromoted ? 1024 : 0);
+                | (halfPromoted ? 1024 : 0)
+                | (highLimit ? 2048 : 0);
     }
 }

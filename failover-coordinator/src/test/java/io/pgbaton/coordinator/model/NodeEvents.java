@@ -14,11 +14,21 @@ final class NodeEvents {
         if (!now.up) {
             return world.cluster.declares(node)
                     && switch (event) {
-                        case STARTS -> {
-                            world.change(node).start();
+                        case RAISED -> {
+                            if (!world.cluster.setup.limits() || now.highLimit) {
+                                yield false;
+                            }
+                            world.change(node).highLimit = true;
                             yield true;
                         }
-                        case PREPARED -> Preparing.prepare(world, node);
+                        case STARTS -> {
+                            if (now.limitTooLow()) {
+                                yield false;
+                            }
+                            world.change(node).start();
+                            yield started(world, node);
+                        }
+                        case PREPARED -> Preparing.prepare(world, node) && started(world, node);
                         default -> false;
                     };
         }
@@ -31,7 +41,7 @@ final class NodeEvents {
             case READS_FILES -> readsFiles(world, node, now);
             case STARTUP_READS -> startupReads(world, node, now);
             case RECEIVER_ENDS -> {
-                if (!now.receiverEnds || now.paused) {
+                if (!now.receiverEnds || now.paused || now.limitTooLow()) {
                     yield false;
                 }
                 world.change(node).disconnect();
@@ -56,8 +66,19 @@ final class NodeEvents {
                 yield killed(world, node);
             }
             case KILLED -> world.budget.kills() > 0 && killed(world, node);
-            case STARTS, PREPARED -> false;
+            case RAISED, STARTS, PREPARED -> false;
         };
+    }
+
+    /**
+     * Completes a start. Only after {@code node prepare} can a standby still have a limit that is
+     * too low, and that command raises it.
+     */
+    private static boolean started(World world, int node) {
+        Node server = world.change(node);
+        server.highLimit |= server.limitTooLow();
+        server.announceLimit(world.cluster.name(node));
+        return true;
     }
 
     private static boolean killed(World world, int node) {
@@ -147,7 +168,7 @@ final class NodeEvents {
     }
 
     private static boolean connects(World world, int node, Node now) {
-        if (now.from >= 0 || now.promoting || now.paused) {
+        if (now.from >= 0 || now.promoting || now.paused || now.limitTooLow()) {
             return false;
         }
         Node upstream = upstream(world, node, now);
@@ -229,7 +250,9 @@ final class NodeEvents {
         startup.startupToRead = false;
         startup.followed = now.fileUpstream;
         startup.receiverEnds = now.from >= 0;
-        if (!startup.paused && !world.cluster.setup.lags().contains(WorldSetup.Lag.STARTUP)) {
+        if (!startup.paused
+                && !startup.limitTooLow()
+                && !world.cluster.setup.lags().contains(WorldSetup.Lag.STARTUP)) {
             startup.disconnect();
         }
         return true;

@@ -105,6 +105,7 @@ final class RecoveryWithoutFaults {
         for (int step = 0; step < LONGEST; step++) {
             if (!goesOn()
                     && !returns()
+                    && !restartsForLimit()
                     && !atAnySite(() -> begins(seen))
                     && !atAnySite(this::restarts)) {
                 return end();
@@ -147,6 +148,23 @@ final class RecoveryWithoutFaults {
     private boolean returns() {
         for (int i = 0; i < world.nodes.length; i++) {
             if (!lost.contains(i) && happens(Move.OfNode.of(Move.Event.PREPARED, i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Stops one standby whose limit is too low, as {@code LimitRestarts} does, and returns whether
+     * there was one.
+     */
+    private boolean restartsForLimit() {
+        for (int i = 0; i < world.nodes.length; i++) {
+            if (world.nodes[i].up
+                    && world.nodes[i].limitTooLow()
+                    && world.cluster.setup.has(Fix.LIMIT_RESTARTED)) {
+                steps.add("restarted for its limit: " + world.cluster.name(i));
+                world.kill(i);
                 return true;
             }
         }

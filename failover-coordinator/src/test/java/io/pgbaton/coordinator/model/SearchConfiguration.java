@@ -74,6 +74,12 @@ record SearchConfiguration(
                             new SearchConfiguration("three nodes, a kill", THREE, KILL, 500)
                                     .byKilled(),
                             new SearchConfiguration(
+                                            "three nodes, a limit, a kill",
+                                            THREE.withLimits(),
+                                            KILL,
+                                            500)
+                                    .byKilled(),
+                            new SearchConfiguration(
                                             "three nodes, three epochs, a kill",
                                             THREE,
                                             Budget.epochs(3)

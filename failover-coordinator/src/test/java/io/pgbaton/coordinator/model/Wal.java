@@ -25,6 +25,8 @@ final class Wal {
         MARKER,
         /** A promotion, which starts a new timeline. */
         PROMOTION,
+        /** The record with which a primary announces a higher {@code max_connections}. */
+        LIMIT,
         /** One of pgbaton's own commits, for which no client waits. */
         OWN,
         /**
@@ -50,12 +52,16 @@ final class Wal {
     /** The hash of all records in this WAL. */
     final long hash;
 
+    /** Whether a standby needs the higher limit to replay this WAL. */
+    final boolean needsHighLimit;
+
     private Wal(@Nullable Wal before, Kind kind, int epoch, int timeline, String writer) {
         this.before = before;
         this.kind = kind;
         this.epoch = epoch;
         this.timeline = timeline;
         this.writer = writer;
+        this.needsHighLimit = kind == Kind.LIMIT || (before != null && before.needsHighLimit);
         this.length = before == null ? 1 : before.length + 1;
         long h = before == null ? StateHash.SEED : before.hash;
         h = StateHash.of(h, kind.ordinal());
@@ -178,6 +184,7 @@ final class Wal {
                         case MARKER -> "MARKER";
                         case PROMOTION -> "PROMOTED";
                         case OWN -> "o";
+                        case LIMIT -> "LIMIT";
                         case BATON -> "BATON";
                     };
             text.append(text.isEmpty() ? "" : " ").append(sign).append(w.epoch);

@@ -28,6 +28,7 @@ import java.util.TreeSet;
  * @param off the disabled fixes
  * @param sites whether there are two sites: a with p and the voters, and b with x and y
  * @param copies whether a node's address may point to an old copy of the node
+ * @param limits whether a node may be restarted with a higher {@code max_connections}
  */
 record WorldSetup(
         List<String> nodes,
@@ -39,7 +40,8 @@ record WorldSetup(
         Set<String> shut,
         Set<Fix> off,
         boolean sites,
-        boolean copies) {
+        boolean copies,
+        boolean limits) {
 
     /** The child processes of a postmaster that may reload their configuration late. */
     enum Lag {
@@ -60,7 +62,7 @@ record WorldSetup(
         List<String> names = ALL.subList(0, nodes);
         Set<String> voters = Set.copyOf(names.subList(1, nodes));
         return new WorldSetup(
-                names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false);
+                names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false, false);
     }
 
     /**
@@ -79,6 +81,7 @@ record WorldSetup(
                 Set.of(),
                 Set.of(),
                 true,
+                false,
                 false);
     }
 
@@ -86,39 +89,77 @@ record WorldSetup(
         Set<Fix> all = EnumSet.noneOf(Fix.class);
         all.addAll(List.of(fixes));
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites, copies);
+                nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites, copies, limits);
     }
 
     WorldSetup voters(String... names) {
         return new WorldSetup(
-                nodes, Set.of(names), n, fenceReaches, lags, legacy, shut, off, sites, copies);
+                nodes,
+                Set.of(names),
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                off,
+                sites,
+                copies,
+                limits);
     }
 
     WorldSetup withEarlyFence() {
-        return new WorldSetup(nodes, voters, n, true, lags, legacy, shut, off, sites, copies);
+        return new WorldSetup(
+                nodes, voters, n, true, lags, legacy, shut, off, sites, copies, limits);
     }
 
     WorldSetup lagging(Lag... which) {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, Set.of(which), legacy, shut, off, sites, copies);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                Set.of(which),
+                legacy,
+                shut,
+                off,
+                sites,
+                copies,
+                limits);
     }
 
     WorldSetup notAdopted() {
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, true, shut, off, sites, copies);
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, lags, true, shut, off, sites, copies, limits);
     }
 
     WorldSetup rejectingStandbys(String... which) {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, Set.of(which), off, sites, copies);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                Set.of(which),
+                off,
+                sites,
+                copies,
+                limits);
     }
 
     WorldSetup withCopies() {
-        return new WorldSetup(nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, true);
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, true, limits);
+    }
+
+    WorldSetup withLimits() {
+        return new WorldSetup(
+                nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies, true);
     }
 
     WorldSetup named(List<String> names) {
         return new WorldSetup(
-                names, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies);
+                names, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies, limits);
     }
 
     boolean has(Fix fix) {

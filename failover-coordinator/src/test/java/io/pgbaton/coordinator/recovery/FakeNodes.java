@@ -204,10 +204,11 @@ public final class FakeNodes implements NodeDialer {
                     "as receivers",
                     n ->
                             row(
-                                    "standby,pause,receivers,waits",
+                                    "standby,pause,receivers,blocked,waits",
                                     n.standby ? "t" : "f",
                                     n.paused ? "paused" : "not paused",
                                     "0",
+                                    "f",
                                     "RecoveryWalStream"),
                     "as received",
                     n ->
@@ -219,7 +220,14 @@ public final class FakeNodes implements NodeDialer {
                     "as delays",
                     n -> row("paused,delays", n.paused ? "t" : "f", "f"),
                     "as delayed",
-                    n -> row("system,version,delayed,replayed", "7", "170011", "f", n.replayed),
+                    n ->
+                            row(
+                                    "system,version,delayed,replayed,limits",
+                                    "7",
+                                    "170011",
+                                    "f",
+                                    n.replayed,
+                                    "100"),
                     "as segment",
                     n ->
                             row(

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HandshakeTest {
 
     private static final String ASK = "select pg_wal_replay_pause()";
-    private static final String LIFT = "select pg_wal_replay_resume()";
+    private static final String LIFT = ReplayMode.RESUME;
     private static final Duration SHORT = Duration.ofMillis(100);
 
     private final RecoveryFixture fixture = new RecoveryFixture();
@@ -175,13 +175,19 @@ class HandshakeTest {
                 s ->
                         s.is("r3", "as receivers")
                                 ? new Rows(
-                                        List.of("standby", "pause", "receivers", "waits"),
+                                        List.of(
+                                                "standby",
+                                                "pause",
+                                                "receivers",
+                                                "waits",
+                                                "blocked"),
                                         List.of(
                                                 List.of(
                                                         "t",
                                                         pause,
                                                         Integer.toString(receivers),
-                                                        event)))
+                                                        event,
+                                                        "f")))
                                 : null);
     }
 }

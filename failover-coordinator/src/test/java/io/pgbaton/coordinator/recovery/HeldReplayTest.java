@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the revocation and repointing of r3 while an operator has paused its replay. */
 class HeldReplayTest {
 
-    private static final String RESUME = "select pg_wal_replay_resume()";
+    private static final String RESUME = ReplayMode.RESUME;
 
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);

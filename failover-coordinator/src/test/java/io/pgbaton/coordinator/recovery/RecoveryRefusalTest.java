@@ -106,8 +106,8 @@ class RecoveryRefusalTest {
                 case LOAD -> new Rows(List.of("value"), List.of(List.of("f")));
                 case PAUSE ->
                         new Rows(
-                                List.of("standby", "pause", "receivers", "waits"),
-                                List.of(List.of("t", "pause requested", "0", "WALRead")));
+                                List.of("standby", "pause", "receivers", "waits", "blocked"),
+                                List.of(List.of("t", "pause requested", "0", "WALRead", "f")));
                 case DRAIN ->
                         new Rows(
                                 List.of("received", "replayed", "waits"),

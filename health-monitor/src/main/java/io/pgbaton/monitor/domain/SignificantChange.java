@@ -109,6 +109,7 @@ public final class SignificantChange {
                 senders,
                 Map.of(),
                 null,
-                state.delayed());
+                state.delayed(),
+                state.limitTooLow());
     }
 }

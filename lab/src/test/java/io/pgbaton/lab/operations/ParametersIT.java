@@ -1,6 +1,7 @@
 package io.pgbaton.lab.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -186,6 +187,44 @@ class ParametersIT {
         // Then
         awaitEverywhere("work_mem", "7MB");
         assertThat(ControlQuery.value(lab.node(absent), "show max_connections")).isEqualTo("120");
+    }
+
+    @Test
+    @Tag("long-recovery")
+    void shouldNotRaiseALimitOnAPrimaryThatRestartsBeforeItsStandbys() {
+        // Given
+        String primary = CLUSTER.topology().primary();
+        declare("max_connections: 120");
+        awaitStatus("restart pending on pg1, pg2, pg3: max_connections");
+
+        // When
+        cli("hold", "--reason", "maintenance");
+        Commands.run(lab.restartScript().path().toString(), primary);
+        Health.await(lab);
+        cli("release");
+
+        // Then
+        assertThat(everywhere("show max_connections")).containsOnly("100");
+        awaitStatus("restart pending on pg1, pg2, pg3: max_connections");
+    }
+
+    @Test
+    void shouldExemptTheSessionOfTheBackupToolFromDeclaredTimeouts() {
+        // When
+        declare("statement_timeout: 1h, idle_session_timeout: 1h");
+
+        // Then
+        assertThatNoException()
+                .isThrownBy(
+                        () ->
+                                lab.node(CLUSTER.topology().primary())
+                                        .asSuperuser(
+                                                """
+                do $$ begin
+                  assert (select count(*) from pg_file_settings where setting = '1h') = 2;
+                  assert current_setting('statement_timeout') = '0' and current_setting('idle_session_timeout') = '0';
+                end $$
+                """));
     }
 
     private void declare(String parameters) {

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
@@ -34,7 +35,17 @@ final class MissingStandbys {
             if (node.name().equals(primary) || toldElsewhere.contains(node.name())) {
                 continue;
             }
-            if (following.contains(node.name())) {
+            if (evidence.hasTooLowLimit(node.name())) {
+                Kind kind =
+                        following.contains(node.name())
+                                ? Kind.STANDBY_BEHIND
+                                : Kind.STANDBY_MISSING;
+                found.add(
+                        Finding.warning(
+                                kind,
+                                node.name(),
+                                node.name() + " " + Parameters.LOW_LIMIT_ADVICE));
+            } else if (following.contains(node.name())) {
                 evidence.state(node.name())
                         .flatMap(state -> behind(node.name(), state, written))
                         .ifPresent(found::add);

@@ -93,7 +93,8 @@ final class SimulatedPrimaryFailure {
                         state.senders(),
                         state.heartbeats(),
                         state.lagSeconds(),
-                        state.delayed()),
+                        state.delayed(),
+                        state.limitTooLow()),
                 seen.heartbeat(),
                 LONG.toMillis());
     }

@@ -71,7 +71,8 @@ final class NodeStateReader {
                 senders(json(rows, "senders")),
                 heartbeats,
                 recovering ? lag(heartbeats, now) : null,
-                truth(rows, "delayed"));
+                truth(rows, "delayed"),
+                truth(rows, "limit_too_low"));
     }
 
     /** Returns when the session last loaded the configuration files, as text. */

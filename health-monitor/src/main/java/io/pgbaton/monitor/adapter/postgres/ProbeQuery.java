@@ -1,5 +1,7 @@
 package io.pgbaton.monitor.adapter.postgres;
 
+import io.pgbaton.connect.node.LimitPause;
+
 /**
  * Builds the single query of a probe. It returns one row in one round trip, and takes no lock that
  * a writer holds. It works with minimal privileges: anything that needs a grant, or a table that
@@ -32,6 +34,7 @@ final class ProbeQuery {
             case when recovering then (select greatest(c.timeline_id, v.min_recovery_end_timeline) \
             from pg_control_checkpoint() c, pg_control_recovery() v) end as control_timeline,
             case when recovering then pg_is_wal_replay_paused() else false end as replay_paused,
+            case when recovering then %s else false end as limit_too_low,
             current_setting('default_transaction_read_only') as read_only,
             current_setting('synchronous_standby_names') as names,
             current_setting('server_version_num') as version,
@@ -44,7 +47,8 @@ final class ProbeQuery {
             (select json_agg(json_build_object('name', application_name, 'state', state, \
             'sync', sync_state, 'flush', flush_lsn::text, 'lag', \
             pg_wal_lsn_diff(coalesce(w.write_lsn, w.replay_lsn), flush_lsn)::bigint))::text \
-            from pg_stat_replication) as senders""";
+            from pg_stat_replication) as senders"""
+                    .formatted(LimitPause.CONDITION);
 
     private static final String FULL =
             """

@@ -226,6 +226,7 @@ class NodeObserverTest {
                         "wal_file",
                         "control_timeline",
                         "replay_paused",
+                        "limit_too_low",
                         "delayed",
                         "read_only",
                         "names",

@@ -182,6 +182,7 @@ final class SettingsFitness {
     private void checkLimit(String name, String other, NodeFitness most) {
         long theirs = most.settings().next(name);
         if (settings.next(name) >= theirs) {
+            checkRunningLimit(name);
             return;
         }
         told.add(name);
@@ -201,6 +202,27 @@ final class SettingsFitness {
                 stopped
                         ? ReadinessFinding.unfit(node, "has stopped replaying WAL: " + text)
                         : ReadinessFinding.weak(node, text));
+    }
+
+    /**
+     * Reports a standby that has the right value in its files, but was not restarted before its
+     * primary.
+     */
+    private void checkRunningLimit(String name) {
+        long needed =
+                nodes.values().stream()
+                        .filter(other -> !other.inRecovery())
+                        .mapToLong(primary -> primary.settings().now(name))
+                        .max()
+                        .orElse(0);
+        if (fitness.inRecovery() && settings.now(name) < needed) {
+            told.add(name);
+            found.add(
+                    ReadinessFinding.unfit(
+                            node,
+                            "has stopped replaying WAL: it still runs with %s = %d, but the primary has %d; do not resume replay, but restart PostgreSQL on that node"
+                                    .formatted(name, settings.now(name), needed)));
+        }
     }
 
     private void level() {

@@ -104,6 +104,21 @@ class SettingsFitnessTest {
     }
 
     @Test
+    void shouldBlockAStandbyThatWasNotRestartedBeforeItsPrimary() {
+        // Given
+        put(1, Fit.node(1).set("max_connections", "200"));
+        put(2, Fit.node(2).set("max_connections", "100", "200", "configuration file", true));
+
+        // Then
+        assertThat(found(2))
+                .singleElement()
+                .isEqualTo(
+                        ReadinessFinding.unfit(
+                                "pg2",
+                                "has stopped replaying WAL: it still runs with max_connections = 100, but the primary has 200; do not resume replay, but restart PostgreSQL on that node"));
+    }
+
+    @Test
     void shouldBlockAStandbyWhoseReplayHasStopped() {
         // Given
         put(1, Fit.node(1).set("max_connections", "200"));
