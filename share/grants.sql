@@ -71,6 +71,9 @@ grant alter system on parameter wal_receiver_timeout to ${control};
 -- For pgbaton cluster remove, which lets the nodes start without etcd.
 grant alter system on parameter pgbaton.removed to ${control};
 
+-- To let the nodes start while etcd is down.
+grant alter system on parameter pgbaton.topology, pgbaton.start_override to ${control};
+
 -- The parameters that spec.parameters may set. None runs a program, loads code, names a file, or affects
 -- durability or failure detection. To allow another one: grant alter system on parameter NAME to ${control};
 do $$

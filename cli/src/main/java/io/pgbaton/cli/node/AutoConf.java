@@ -1,12 +1,15 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cluster.domain.ManagedParameters;
+import io.pgbaton.cluster.domain.StartOverride;
+import io.pgbaton.cluster.store.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +37,9 @@ final class AutoConf {
                     "restore_command",
                     "synchronous_standby_names",
                     "default_transaction_read_only");
+
+    /** The records that describe this node rather than the cluster. */
+    private static final Set<String> OWN = Set.of(ManagedParameters.SETTING, StartOverride.SETTING);
 
     private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -81,9 +87,7 @@ final class AutoConf {
     }
 
     private static boolean managed(String name) {
-        // The record of spec.parameters describes this node's own settings.
-        return (name.startsWith("pgbaton.") && !name.equals(ManagedParameters.SETTING))
-                || MANAGED.contains(name);
+        return (name.startsWith("pgbaton.") && !OWN.contains(name)) || MANAGED.contains(name);
     }
 
     @Nullable String get(String name) {
@@ -98,6 +102,21 @@ final class AutoConf {
     /** Sets a value from an ordinary Java string, which is written to the file in UTF-8. */
     void setText(String name, String value) {
         set(name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    }
+
+    /** Parses a setting as JSON in UTF-8. Returns empty if it is absent or invalid. */
+    <T> Optional<T> getJson(String name, Class<T> type) {
+        return Optional.ofNullable(get(name))
+                .map(
+                        bytes ->
+                                new String(
+                                        bytes.getBytes(StandardCharsets.ISO_8859_1),
+                                        StandardCharsets.UTF_8))
+                .flatMap(json -> Json.readIfValid(json, type));
+    }
+
+    void setJson(String name, Object value) {
+        setText(name, Json.write(value));
     }
 
     /** Returns the bytes to write to the file. */

@@ -2,9 +2,11 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.backup.RestoreMarkerFile;
 import io.pgbaton.cli.CommandException;
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.SlotNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -182,6 +184,22 @@ final class DataDirectory {
     void createStandbySignal() throws IOException {
         DataFiles.writeAndSync(data.resolve("standby.signal"), new byte[0]);
         DataFiles.sync(data);
+    }
+
+    /**
+     * Returns whether the data has a replication slot of this epoch. A base backup copies settings
+     * but no slots (PostgreSQL manual, "Making a Base Backup").
+     */
+    boolean hasSlotsOf(Epoch epoch) {
+        String prefix = SlotNames.prefix(epoch);
+        Path slots = data.resolve("pg_replslot");
+        try (Stream<Path> entries = Files.list(slots)) {
+            return entries.anyMatch(slot -> String.valueOf(slot.getFileName()).startsWith(prefix));
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException e) {
+            throw DataFiles.failure("read", slots, e);
+        }
     }
 
     /** Returns whether there is neither a database nor an interrupted run to resume. */

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -53,6 +54,23 @@ final class DataFiles {
             return AutoConf.parse("");
         } catch (IOException e) {
             throw failure("read", folder.resolve(AUTO_CONF), e);
+        }
+    }
+
+    /**
+     * Replaces the {@code postgresql.auto.conf} of a stopped server by a rename, and flushes it to
+     * disk.
+     */
+    static void replaceAutoConf(Path data, AutoConf conf) {
+        Path file = data.resolve(AUTO_CONF);
+        Path temporary = file.resolveSibling(AUTO_CONF + ".tmp");
+        try {
+            writeAndSync(temporary, conf.content());
+            Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            sync(data);
+        } catch (IOException e) {
+            throw failure("write", file, e);
         }
     }
 

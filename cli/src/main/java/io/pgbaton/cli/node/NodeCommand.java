@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "node",
         header = "Prepare a node to start; run this on its database host.",
-        synopsisSubcommandLabel = "prepare",
+        synopsisSubcommandLabel = "(prepare | allow-start)",
         footer = {
             "# Prepare the node pg1 before PostgreSQL starts",
             "pgbaton node prepare --node pg1 --data /var/lib/postgresql/17/main"
@@ -22,14 +22,16 @@ public final class NodeCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // picocli injects the spec.
     private NodeCommand() {}
 
-    /** Returns this command with its subcommand. */
+    /** Returns this command with its subcommands. */
     public static CommandLine withSubcommands(Pgbaton top) {
-        return new CommandLine(new NodeCommand()).addSubcommand(new PrepareCommand(top));
+        return new CommandLine(new NodeCommand())
+                .addSubcommand(new PrepareCommand(top))
+                .addSubcommand(new AllowStartCommand(top));
     }
 
     @Override
     public void run() {
         throw new CommandLine.ParameterException(
-                spec.commandLine(), "Missing required subcommand: prepare");
+                spec.commandLine(), "Missing required subcommand: prepare or allow-start");
     }
 }

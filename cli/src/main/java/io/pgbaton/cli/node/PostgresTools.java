@@ -30,6 +30,9 @@ final class PostgresTools {
 
     private static final int BACKUPS = 3;
 
+    private static final String TIMEOUTS =
+            " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3 tcp_user_timeout=60000";
+
     /**
      * Matches pg_basebackup's progress line in any locale: {@code 123/456 kB (26%), 0/1
      * tablespace}.
@@ -111,6 +114,14 @@ final class PostgresTools {
      * {@code |}, or empty on failure.
      */
     Optional<String> select(String sql, ClusterSpec.Node node, ClusterSpec spec) {
+        return select(sql, connectionWithoutTimeouts(spec, node));
+    }
+
+    /**
+     * Runs a query like {@link #select(String, ClusterSpec.Node, ClusterSpec)}, on the server that
+     * a connection string names.
+     */
+    Optional<String> select(String sql, String conninfo) {
         return runForOutput(
                 List.of(
                         program("psql"),
@@ -118,7 +129,7 @@ final class PostgresTools {
                         "--no-align",
                         "--tuples-only",
                         "--command=" + sql,
-                        connection(spec, node) + " dbname=postgres"));
+                        "--dbname=" + conninfo + TIMEOUTS + " dbname=postgres"));
     }
 
     /**
@@ -295,11 +306,13 @@ final class PostgresTools {
     }
 
     private static String connection(ClusterSpec spec, ClusterSpec.Node source) {
+        return connectionWithoutTimeouts(spec, source) + TIMEOUTS;
+    }
+
+    private static String connectionWithoutTimeouts(ClusterSpec spec, ClusterSpec.Node source) {
         return Conninfo.withHostaddr(
-                        Conninfo.forReplicationLogin(spec, source.name()),
-                        addressWithoutDns(source.host()))
-                + " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3"
-                + " tcp_user_timeout=60000";
+                Conninfo.forReplicationLogin(spec, source.name()),
+                addressWithoutDns(source.host()));
     }
 
     /**

@@ -15,7 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreparationLoop {
 
-    private static final int NO_DATABASE_YET = 3;
+    /** The result of a preparation. */
+    enum End {
+        START(0),
+        START_WITHOUT_ETCD(0),
+        REMOVED(1),
+        NO_DATABASE_YET(3);
+
+        final int exitStatus;
+
+        End(int exitStatus) {
+            this.exitStatus = exitStatus;
+        }
+    }
 
     /** The pause before {@code node prepare} checks again for something that it is waiting for. */
     static final long POLL_MILLIS = 500;
@@ -51,11 +63,8 @@ final class PreparationLoop {
         this.rejoin = new NodeRejoin(top, store, directory, options, planner, site, tell);
     }
 
-    /**
-     * Prepares the data directory, waiting as long as necessary, and returns the exit status. A
-     * status of 0 means that PostgreSQL may be started.
-     */
-    int prepare() {
+    /** Prepares the data directory, waiting as long as necessary. */
+    End prepare() {
         String named = top.namedCluster();
         RestoreStep restoration =
                 new RestoreStep(
@@ -72,15 +81,29 @@ final class PreparationLoop {
                         top.external().clock(),
                         tell);
         while (true) {
-            switch (runNextStep(upgrade, named)) {
+            UpgradeStep.Turn turn;
+            try {
+                turn = upgrade.runNextStep(store, named == null ? top.cluster(store) : named);
+            } catch (StoreUnavailable e) {
+                if (new EtcdOutage(options.node(), directory, options.newBinaries())
+                        .mayStart(
+                                PreparationPlanner.describe(e),
+                                top.external().clock().instant(),
+                                tell)) {
+                    directory.requireStopped();
+                    return End.START_WITHOUT_ETCD;
+                }
+                turn = UpgradeStep.Turn.AGAIN;
+            }
+            switch (turn) {
                 case START -> {
                     tell.accept(
                             "starts on the inactive side of the major upgrade, which replicates from the active side");
-                    return 0;
+                    return End.START;
                 }
                 case REMOVED -> {
                     tell.accept("was removed: the cluster continues on another major version");
-                    return 1;
+                    return End.REMOVED;
                 }
                 case AGAIN -> {
                     top.external().sleep(POLL_MILLIS);
@@ -90,7 +113,7 @@ final class PreparationLoop {
             }
             switch (runNextStep(restoration, named)) {
                 case START -> {
-                    return 0;
+                    return End.START;
                 }
                 case AGAIN -> {
                     top.external().sleep(POLL_MILLIS);
@@ -128,7 +151,7 @@ final class PreparationLoop {
                             break;
                         }
                         tell.accept("starts unchanged: " + why);
-                        return 0;
+                        return End.START;
                     }
                     if (plan.filter(PreparationPlan::adopted).isEmpty()) {
                         return noDatabaseYet(why);
@@ -145,7 +168,7 @@ final class PreparationLoop {
                 }
                 case Preparation.BecomeStandby follow -> {
                     if (rejoin.becomeStandby(follow)) {
-                        return 0;
+                        return End.START;
                     }
                 }
                 case Preparation.Wait(String why) -> tell.accept("is waiting: " + why);
@@ -183,19 +206,9 @@ final class PreparationLoop {
         }
     }
 
-    /** Performs this node's next step of a major upgrade, if there is one. */
-    private UpgradeStep.Turn runNextStep(UpgradeStep upgrade, @Nullable String named) {
-        try {
-            return upgrade.runNextStep(store, named == null ? top.cluster(store) : named);
-        } catch (StoreUnavailable e) {
-            tell.accept("is waiting: " + PreparationPlanner.describe(e));
-            return UpgradeStep.Turn.AGAIN;
-        }
-    }
-
-    private int noDatabaseYet(String why) {
+    private End noDatabaseYet(String why) {
         tell.accept("has no data yet: " + why + "; create a database, or clone the primary");
-        return NO_DATABASE_YET;
+        return End.NO_DATABASE_YET;
     }
 
     private Optional<InterruptedPromotion> findHalfPromotion(Preparation.EtcdState known) {

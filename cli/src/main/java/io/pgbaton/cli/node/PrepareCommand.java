@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
             "",
             "The current primary starts unchanged. So does a standby, unless it is recorded as having diverged from the"
                     + " primary's timeline. An old primary is rewound with pg_rewind and becomes a standby. The command waits instead"
-                    + " of guessing while etcd is unreachable, or while a failover that does not need this node is in progress. A node"
+                    + " of guessing while a failover that does not need this node is in progress. While etcd is unreachable, a standby starts, and the primary starts if all other nodes confirm that it has not been replaced. A node"
                     + " that was killed during its promotion is made a standby again. An empty or missing data directory gets a base"
                     + " backup of the primary. Run the command as the owner of the data directory, or as root, which switches to that"
                     + " user, for example from systemd's ExecStartPre.",
@@ -108,16 +108,25 @@ final class PrepareCommand implements Callable<Integer> {
             return 0;
         }
         try (Store store = top.store()) {
-            int status = new PreparationLoop(top, store, directory, options, this::tell).prepare();
-            if (status == 0) {
+            PreparationLoop.End end =
+                    new PreparationLoop(top, store, directory, options, this::tell).prepare();
+            if (end.exitStatus == 0) {
+                boolean withEtcd = end == PreparationLoop.End.START;
                 StartParameters parameters =
                         new StartParameters(directory, options.newBinaries(), this::tell);
-                parameters.keepLimitsOfStandbys(node, parameterReport(store));
-                parameters.prepare(declaredParameters(store));
-                StartTokens.issue(
-                        store, () -> top.cluster(store), node, directory.data(), now(), this::tell);
+                parameters.keepLimitsOfStandbys(node, withEtcd ? parameterReport(store) : null);
+                parameters.prepare(withEtcd ? declaredParameters(store) : Map.of());
+                if (withEtcd) {
+                    StartTokens.issue(
+                            store,
+                            () -> top.cluster(store),
+                            node,
+                            directory.data(),
+                            now(),
+                            this::tell);
+                }
             }
-            return status;
+            return end.exitStatus;
         } catch (UnknownEngine e) {
             tell("is left unchanged: " + e.getMessage());
             return 0;

@@ -2,12 +2,8 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.RemovalMarker;
-import io.pgbaton.cluster.domain.SlotNames;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Decides from a data directory alone whether {@code pgbaton cluster remove} has released it. */
 final class ReleasedData {
@@ -32,22 +28,12 @@ final class ReleasedData {
             return false;
         }
         if (directory.isStandby()
-                || (marker.get().namesAsPrimary(node) && hasSlots(data, marker.get()))) {
+                || (marker.get().namesAsPrimary(node)
+                        && directory.hasSlotsOf(marker.get().promise().epoch()))) {
             return true;
         }
         throw new CommandException(
                 "%s has no standby.signal, and is not the data directory of the primary of this removed cluster, so %s could become a second primary; make it a standby, or see \"Removing a cluster\" in docs/nodes.md"
                         .formatted(data, node));
-    }
-
-    /** A base backup copies settings but no slots (PostgreSQL manual, "Making a Base Backup"). */
-    private static boolean hasSlots(Path data, RemovalMarker marker) {
-        String prefix = SlotNames.prefix(marker.promise().epoch());
-        Path slots = data.resolve("pg_replslot");
-        try (Stream<Path> entries = Files.list(slots)) {
-            return entries.anyMatch(slot -> String.valueOf(slot.getFileName()).startsWith(prefix));
-        } catch (IOException e) {
-            throw DataFiles.failure("read", slots, e);
-        }
     }
 }

@@ -98,6 +98,11 @@ final class RestoreStep {
             }
             return Turn.NONE;
         }
+        // A node that has reported that it is stopped must stay so, even if etcd fails.
+        if (!(next.get() instanceof RestoreAction.Start)
+                && !directory.withLock(tell, this::requireEtcd)) {
+            return Turn.AGAIN;
+        }
         RestoredData data =
                 new RestoredData(
                         directory,
@@ -160,6 +165,11 @@ final class RestoreStep {
                                 }
                             });
         }
+    }
+
+    private boolean requireEtcd() {
+        EtcdOutage.requireEtcd(directory, "an in-place restore is in progress");
+        return true;
     }
 
     private Turn alone(RestorationReport report, String doing, Consumer<Consumer<String>> work) {

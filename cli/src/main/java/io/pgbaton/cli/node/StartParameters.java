@@ -5,10 +5,7 @@ import io.pgbaton.cluster.domain.ManagedParameters;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.store.Json;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -235,16 +232,7 @@ final class StartParameters {
         if (!record.equals(ManagedParameters.NONE)) {
             conf.set(ManagedParameters.SETTING, Json.write(record));
         }
-        Path file = directory.data().resolve(DataFiles.AUTO_CONF);
-        Path temporary = file.resolveSibling(DataFiles.AUTO_CONF + ".tmp");
-        try {
-            DataFiles.writeAndSync(temporary, conf.content());
-            Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            DataFiles.sync(directory.data());
-        } catch (IOException e) {
-            throw DataFiles.failure("write", file, e);
-        }
+        DataFiles.replaceAutoConf(directory.data(), conf);
         log.accept("starts with %s = %s, %s".formatted(name, value, why));
     }
 }

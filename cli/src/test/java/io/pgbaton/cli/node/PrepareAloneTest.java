@@ -97,7 +97,7 @@ class PrepareAloneTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.err())
-                .startsWith("pgbaton: pg1 is waiting: etcd: 127.0.0.1:2379 asks for a user\n");
+                .startsWith("pgbaton: pg1 is waiting: etcd: 127.0.0.1:2379 asks for a user;");
     }
 
     private static void made(Path file) {

@@ -26,6 +26,7 @@ public final class ClusterMaintenance implements AutoCloseable {
     private final LimitRestarts limitRestarts;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final ParameterMaintenance parameters;
+    private final LocalTopologies localTopologies;
 
     public ClusterMaintenance(
             DeciderContext decider,
@@ -38,12 +39,10 @@ public final class ClusterMaintenance implements AutoCloseable {
         this.restarts = new RejoinRestarts(context);
         this.limitRestarts =
                 new LimitRestarts(context, System::nanoTime, Thread::startVirtualThread);
-        this.parameters =
-                new ParameterMaintenance(
-                        context.withDialer(LoginLimit.shared().limiting(decider.dialer())),
-                        book,
-                        tasks,
-                        decider.views());
+        RecoveryContext routine =
+                context.withDialer(LoginLimit.shared().limiting(decider.dialer()));
+        this.parameters = new ParameterMaintenance(routine, book, tasks, decider.views());
+        this.localTopologies = new LocalTopologies(decider, routine, tasks);
     }
 
     /**
@@ -56,6 +55,7 @@ public final class ClusterMaintenance implements AutoCloseable {
         if (!moved) {
             repairStandbysAndRule(topology, evidence);
             parameters.maintain(new Promise(topology.epoch(), book.token()));
+            localTopologies.maintain(topology, book.token(), evidence);
         }
         restarts.restartNodesThatMustRejoin(topology, evidence, maintenance.diverged());
     }

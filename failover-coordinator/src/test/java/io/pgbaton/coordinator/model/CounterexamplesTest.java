@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that each known way to lose a commit (V1 to V13) occurs when its fix is disabled, and not
+ * Tests that each known way to lose a commit (V1 to V14) occurs when its fix is disabled, and not
  * otherwise. The production code is the same in both cases: the model disables a fix by giving
  * false responses (docs/model.md).
  */
@@ -287,6 +287,49 @@ class CounterexamplesTest {
         assertThat(without.world().violation).as(off.told()).contains("on different lines");
         assertThat(with.world().violation).as(on.told()).isNull();
         assertThat(with.serves()).as(on.told() + with.steps()).isTrue();
+    }
+
+    /** V14: p was replaced, and comes back while etcd and the other nodes are unreachable. */
+    @Test
+    void shouldNotStartAPrimaryWithoutEtcdWhileANodeIsUnreachable() {
+        lostWithout(
+                WorldSetup.of(3, 1),
+                scenario -> {
+                    scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
+                    scenario.event(Move.Event.KILLED, "v").event(Move.Event.KILLED, "w");
+                    scenario.event(Move.Event.PREPARED_WITHOUT_ETCD, "p");
+                },
+                Fix.EVERY_NODE_RESPONDS);
+    }
+
+    /** V12, V14: v was promoted, and an old copy of v responds to p. */
+    @Test
+    void I16_shouldNotStartAPrimaryWithoutEtcdOnTheWordOfACopy() {
+        lostWithout(
+                WorldSetup.of(2, 1).withCopies(),
+                scenario -> {
+                    scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
+                    scenario.redirect("v")
+                            .event(Move.Event.PREPARED_WITHOUT_ETCD, "p")
+                            .redirect("v");
+                },
+                Fix.SERVERS_IDENTIFIED);
+    }
+
+    @Test
+    void shouldLoseNothingIfAPrimaryStartsWithoutEtcdWhileAFailoverBegins() {
+        // Given
+        Scenario scenario = Scenario.in(WorldSetup.of(3, 1)).event(Move.Event.KILLED, "p");
+        scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.REVOKING);
+
+        // When
+        boolean started = scenario.event(Move.Event.PREPARED_WITHOUT_ETCD, "p").world().nodes[0].up;
+        scenario.event(Move.Event.COMMITS, "p").run();
+
+        // Then
+        assertThat(started).as(scenario.told()).isTrue();
+        assertThat(scenario.violation()).as(scenario.told()).isEmpty();
+        assertThat(scenario.healed().serves()).as(scenario.told()).isTrue();
     }
 
     private static Scenario twoLostCandidates(WorldSetup setup) {

@@ -52,6 +52,8 @@ enum Fix {
     SERVERS_IDENTIFIED,
     /** V13: the epochs' records are used to distinguish the branches of abandoned candidates. */
     BRANCHES_COMPARED,
+    /** V14: a primary starts without etcd only if every other node responds. */
+    EVERY_NODE_RESPONDS,
     /** H1, H8: the old primary is re-adopted if no other node can be promoted. */
     READOPTION,
     /** H6: a switchover's candidate must have all the WAL that the old primary had flushed. */

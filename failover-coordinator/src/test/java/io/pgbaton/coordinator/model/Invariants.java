@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import java.util.Map;
 
@@ -40,6 +41,21 @@ final class Invariants {
                         && !w.writer.equals(mine.writer)) {
                     world.violation = "two promotions in epoch " + mine.epoch;
                 }
+            }
+        }
+    }
+
+    /** Checks that no other node has been promoted in a later epoch than this primary's. */
+    static void notReplaced(World world, int node) {
+        long epoch = Promise.parse(world.nodes[node].promised).epoch().number();
+        for (Node other : world.nodes) {
+            boolean replaced = other.promoting && other.promotedFor > epoch;
+            for (Wal w = other.log; w != null; w = w.before) {
+                replaced |= w.kind == Wal.Kind.PROMOTION && w.epoch > epoch;
+            }
+            if (replaced) {
+                world.violation =
+                        "a replaced primary starts without etcd: " + world.cluster.name(node);
             }
         }
     }

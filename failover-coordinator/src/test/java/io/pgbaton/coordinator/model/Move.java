@@ -28,7 +28,8 @@ sealed interface Move {
         KILLED("KILLED:"),
         RAISED("max_connections is raised for the next start:"),
         STARTS("starts as it is:"),
-        PREPARED("prepared, and starts:");
+        PREPARED("prepared, and starts:"),
+        PREPARED_WITHOUT_ETCD("prepared without etcd, and starts:");
 
         final String text;
 

@@ -139,7 +139,8 @@ final class Moves {
                     Move.Event.KILLED,
                     Move.Event.RAISED,
                     Move.Event.STARTS,
-                    Move.Event.PREPARED);
+                    Move.Event.PREPARED,
+                    Move.Event.PREPARED_WITHOUT_ETCD);
 
     private boolean nodes() {
         boolean any = false;

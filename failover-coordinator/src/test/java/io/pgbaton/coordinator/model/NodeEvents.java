@@ -29,6 +29,8 @@ final class NodeEvents {
                             yield started(world, node);
                         }
                         case PREPARED -> Preparing.prepare(world, node) && started(world, node);
+                        case PREPARED_WITHOUT_ETCD ->
+                                PreparingWithoutEtcd.prepare(world, node) && started(world, node);
                         default -> false;
                     };
         }
@@ -66,7 +68,7 @@ final class NodeEvents {
                 yield killed(world, node);
             }
             case KILLED -> world.budget.kills() > 0 && killed(world, node);
-            case RAISED, STARTS, PREPARED -> false;
+            case RAISED, STARTS, PREPARED, PREPARED_WITHOUT_ETCD -> false;
         };
     }
 

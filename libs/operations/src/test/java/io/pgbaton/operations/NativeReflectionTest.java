@@ -7,8 +7,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.cluster.domain.LocalTopology;
 import io.pgbaton.cluster.domain.ManagedParameters;
 import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.StartOverride;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
@@ -57,6 +59,8 @@ class NativeReflectionTest {
         add(ClusterStatus.class, written);
         add(MeasuredSwitchover.class, written);
         add(ManagedParameters.class, written);
+        add(LocalTopology.class, written);
+        add(StartOverride.class, written);
         add(TakenBackup.class, written);
         add(EventPage.class, written);
         Arrays.stream(OperationRequest.class.getPermittedSubclasses())

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.events.EventCodec;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +45,15 @@ public final class Json {
 
     /** Parses a JSON value, or returns the fallback if the text is null or invalid. */
     public static <T> T readOr(@Nullable String json, Class<T> type, T fallback) {
+        return readIfValid(json, type).orElse(fallback);
+    }
+
+    /** Parses a JSON value, or returns empty if the text is null or invalid. */
+    public static <T> Optional<T> readIfValid(@Nullable String json, Class<T> type) {
         try {
-            T value = json == null ? null : MAPPER.readValue(json, type);
-            return value == null ? fallback : value;
+            return Optional.ofNullable(json == null ? null : MAPPER.readValue(json, type));
         } catch (JsonProcessingException e) {
-            return fallback;
+            return Optional.empty();
         }
     }
 

@@ -149,8 +149,8 @@ public final class Grants {
 
     /**
      * Returns whether the only effect of omitting the grant is that a check reports its result as
-     * unknown, that subscriptions get the standbys' timeout, or that {@code pgbaton cluster remove}
-     * is refused.
+     * unknown, that subscriptions get the standbys' timeout, that nodes wait for etcd, or that
+     * {@code pgbaton cluster remove} is refused.
      */
     private static boolean isOptional(Grant grant) {
         return Stream.of(
@@ -160,6 +160,8 @@ public final class Grants {
                         "library_files",
                         "unusable_files",
                         "pgbaton.removed",
+                        "pgbaton.topology",
+                        "pgbaton.start_override",
                         "wal_receiver_timeout")
                 .anyMatch(grant.statement()::contains);
     }

@@ -29,6 +29,7 @@ public enum OperationType {
     CANCEL("cancel"),
     RESTORE_CONFIRM("restore-confirm"),
     SITE_ACK("site-ack"),
+    ALLOW_START("node-allow-start"),
     APPLY("apply"),
     ADOPTION("adoption"),
     MIGRATE("migrate"),
