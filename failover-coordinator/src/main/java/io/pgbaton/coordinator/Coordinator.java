@@ -13,6 +13,7 @@ import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Registration;
 import io.pgbaton.connect.bus.EventFollower;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.TopicCheck;
 import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
@@ -23,6 +24,7 @@ import io.pgbaton.coordinator.adapter.FleetFeed;
 import io.pgbaton.coordinator.adapter.KafkaFallback;
 import io.pgbaton.coordinator.adapter.KafkaSink;
 import io.pgbaton.coordinator.adapter.MonitorDirectory;
+import io.pgbaton.coordinator.adapter.ObservationAuthenticator;
 import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
@@ -90,6 +92,7 @@ public class Coordinator {
     private final ObservationPull pull;
     private final ObservationLongPoll news;
     private final KafkaFallback fallback;
+    private final ObservationAuthenticator authenticator;
     private final FleetFeed fleetFeed;
     private final FleetBudget fleet;
     private final Registration registration;
@@ -140,6 +143,7 @@ public class Coordinator {
         this.oldCopies = new EtcdDataLossMarker(store, instance, Clock.systemUTC());
         feed.onLoss(this::handleEtcdDataLoss);
         MonitorDirectory monitors = new MonitorDirectory(store);
+        this.authenticator = new ObservationAuthenticator(monitors::publicKeys, Clock.systemUTC());
         this.asking = new MonitorClient(HttpAccess.of(http));
         this.pull =
                 new ObservationPull(
@@ -216,13 +220,21 @@ public class Coordinator {
                                 feed.view(cluster).filter(view -> !view.recovering()).isPresent());
     }
 
-    private void fromKafka(Envelope envelope) {
-        if (envelope.data() instanceof NodeObserved seen) {
+    private void fromKafka(Envelope envelope, EventRecord.Signer signer) {
+        if (envelope.data() instanceof NodeObserved seen
+                && needsKafka(seen.cluster(), seen.vantage())
+                && authenticator.accept(seen, seen.vantage(), seen.at(), signer)) {
             evidence(seen.cluster()).add(seen);
         } else if (envelope.data() instanceof PoolObserved seen
-                && evidence(seen.cluster()).isUnresponsive(seen.vantage())) {
+                && needsKafka(seen.cluster(), seen.vantage())
+                && authenticator.accept(seen, seen.vantage(), seen.at(), signer)) {
             pools(seen.cluster()).add(seen);
         }
+    }
+
+    /** Tests the names first, because those in a record are not authenticated yet. */
+    private boolean needsKafka(String cluster, String vantage) {
+        return names(cluster, vantage) && evidence(cluster).isUnresponsive(vantage);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.bus.EventPublisher;
+import io.pgbaton.connect.bus.SigningKey;
 import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.NodeDialer;
@@ -92,7 +93,16 @@ class Connections implements ExternalServices {
     @Override
     public Bus createBus(String source) {
         EventPublisher publisher = new EventPublisher(kafka, source);
+        SigningKey key = kafka.configured() ? new SigningKey() : null;
+        if (key != null) {
+            publisher.signWith(key);
+        }
         return new Bus() {
+            @Override
+            public @Nullable String publicKey() {
+                return key == null ? null : key.publicKey();
+            }
+
             @Override
             public void publish(Event event) {
                 publisher.publish(event);

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.Event;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health-monitor's access to systems outside its process. Tests supply their own
@@ -58,6 +59,9 @@ interface ExternalServices {
     interface Bus extends Publisher, AutoCloseable {
         /** Returns the number of dropped events. */
         long droppedCount();
+
+        /** Returns the public key for the events' signatures; null if they are not signed. */
+        @Nullable String publicKey();
 
         @Override
         void close();

@@ -81,7 +81,7 @@ class MonitorService {
         keep(StallWatch.start(clock, external, observations.demand()));
         FleetWatch fleet = keep(new FleetWatch(context));
         feed = keep(external.watchClusters(store, fleet::reconcile));
-        Member self = new Member(settings.instance(), address, clock.now());
+        Member self = new Member(settings.instance(), address, clock.now(), null, bus.publicKey());
         Registration registration =
                 new Registration(store, Key.monitor(settings.vantage(), settings.instance()), self);
         keep(StoreWatch.start(clock, store, registration, observations::put));

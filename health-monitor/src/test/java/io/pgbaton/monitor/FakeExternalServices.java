@@ -107,6 +107,11 @@ class FakeExternalServices implements ExternalServices {
             }
 
             @Override
+            public String publicKey() {
+                return "key";
+            }
+
+            @Override
             public void close() {}
         };
     }

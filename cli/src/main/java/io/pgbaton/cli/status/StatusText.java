@@ -45,7 +45,7 @@ final class StatusText {
             parts.add(pools(status));
         }
         if (!status.vantages().isEmpty()) {
-            parts.add("monitors  " + vantages(status));
+            parts.add("monitors  " + vantages(status) + withoutFallback(status));
         }
         if (!status.notes().isEmpty()) {
             parts.add(
@@ -330,6 +330,18 @@ final class StatusText {
                                                 ? "NONE"
                                                 : String.join(" ", v.alive())))
                 .collect(Collectors.joining("; "));
+    }
+
+    private static String withoutFallback(ClusterStatus status) {
+        String unsigned =
+                status.vantages().stream()
+                        .filter(vantage -> Boolean.FALSE.equals(vantage.kafkaFallback()))
+                        .map(ClusterStatus.VantageLine::vantage)
+                        .collect(Collectors.joining(", "));
+        return unsigned.isEmpty()
+                ? ""
+                : "\n          the Kafka fallback is off for %s: Kafka is not configured there, or the version is older than 0.6.0"
+                        .formatted(unsigned);
     }
 
     private static String shown(@Nullable Object value) {

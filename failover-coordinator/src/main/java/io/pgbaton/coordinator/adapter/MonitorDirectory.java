@@ -8,6 +8,8 @@ import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.http.ServiceRefusal;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -35,6 +37,7 @@ public final class MonitorDirectory {
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
     private List<Monitor> monitors = List.of();
+    private volatile Map<String, List<String>> publicKeys = Map.of();
     private long readAt = System.nanoTime() - VALID_FOR.toNanos();
     private long resolvedAt = System.nanoTime() - RESOLVE_INTERVAL.toNanos();
 
@@ -49,20 +52,28 @@ public final class MonitorDirectory {
         this.store = store;
     }
 
+    /** Returns the public keys of a vantage's monitors, as of the last poll. Does not block. */
+    public List<String> publicKeys(String vantage) {
+        return publicKeys.getOrDefault(vantage, List.of());
+    }
+
     /** Returns all registered monitors. */
     synchronized List<Monitor> monitors() {
         if (System.nanoTime() - readAt > VALID_FOR.toNanos()) {
             try {
-                monitors =
-                        store.list(Key.monitorsPrefix()).entries().stream()
-                                .map(
-                                        e ->
-                                                new Monitor(
-                                                        Key.vantage(e.path()),
-                                                        store.read(e, Member.class)
-                                                                .value()
-                                                                .address()))
-                                .toList();
+                List<Monitor> found = new ArrayList<>();
+                Map<String, List<String>> keys = new HashMap<>();
+                for (Store.RawEntry entry : store.list(Key.monitorsPrefix()).entries()) {
+                    String vantage = Key.vantage(entry.path());
+                    Member member = store.read(entry, Member.class).value();
+                    found.add(new Monitor(vantage, member.address()));
+                    if (member.publicKey() != null) {
+                        keys.computeIfAbsent(vantage, _ -> new ArrayList<>())
+                                .add(member.publicKey());
+                    }
+                }
+                monitors = List.copyOf(found);
+                publicKeys = keys;
                 readAt = System.nanoTime();
             } catch (StoreUnavailable e) {
                 LOG.debugf(

@@ -11,11 +11,22 @@ import org.jspecify.annotations.Nullable;
  *     health-monitor that uses HTTPS
  * @param identifiesServers true for a decider that maintains the identities of servers; null for
  *     earlier releases and for other processes
+ * @param publicKey the key with which a health-monitor's observations in Kafka are verified; null
+ *     if it signs none, and for other processes
  */
 public record Member(
-        String id, String address, Instant since, @Nullable Boolean identifiesServers) {
+        String id,
+        String address,
+        Instant since,
+        @Nullable Boolean identifiesServers,
+        @Nullable String publicKey) {
 
-    /** Describes a process other than a decider. */
+    /** Describes a process that signs nothing. */
+    public Member(String id, String address, Instant since, @Nullable Boolean identifiesServers) {
+        this(id, address, since, identifiesServers, null);
+    }
+
+    /** Describes a process other than a decider that signs nothing. */
     public Member(String id, String address, Instant since) {
         this(id, address, since, null);
     }

@@ -6,6 +6,7 @@ import io.pgbaton.events.MalformedEvent;
 import io.pgbaton.events.Topic;
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -28,7 +29,7 @@ public final class EventFollower implements AutoCloseable {
     private static final Duration RENEW_AFTER = Duration.ofSeconds(60);
 
     private final Supplier<Consumer<String, byte[]>> consumers;
-    private final java.util.function.Consumer<Envelope> onEvent;
+    private final BiConsumer<Envelope, EventRecord.Signer> onEvent;
     private final Thread thread;
     private final PartitionPositions positions;
     private volatile boolean closed;
@@ -42,12 +43,18 @@ public final class EventFollower implements AutoCloseable {
      */
     public EventFollower(
             Brokers brokers, Set<Topic> topics, java.util.function.Consumer<Envelope> onEvent) {
+        this(brokers, topics, (event, _) -> onEvent.accept(event));
+    }
+
+    /** Starts consuming for a caller that verifies signatures. */
+    public EventFollower(
+            Brokers brokers, Set<Topic> topics, BiConsumer<Envelope, EventRecord.Signer> onEvent) {
         this(topics, onEvent, () -> new KafkaConsumer<>(KafkaSettings.consumer(brokers)));
     }
 
     EventFollower(
             Set<Topic> topics,
-            java.util.function.Consumer<Envelope> onEvent,
+            BiConsumer<Envelope, EventRecord.Signer> onEvent,
             Supplier<Consumer<String, byte[]>> consumers) {
         this.onEvent = onEvent;
         this.consumers = consumers;
@@ -142,7 +149,8 @@ public final class EventFollower implements AutoCloseable {
     private void read(ConsumerRecord<String, byte[]> record) {
         contactAt = System.nanoTime();
         try {
-            EventRecord.decode(record).ifPresent(onEvent);
+            EventRecord.decode(record)
+                    .ifPresent(event -> onEvent.accept(event, EventRecord.signer(record, event)));
         } catch (MalformedEvent e) {
             LOG.warnf(
                     "skipping a Kafka record that is not a valid event topic=%s partition=%d offset=%d reason=%s",

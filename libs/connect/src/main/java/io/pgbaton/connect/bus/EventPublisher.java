@@ -57,6 +57,7 @@ public final class EventPublisher implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
     private volatile Consumer<Envelope> delivered = _ -> {};
+    private volatile @Nullable SigningKey key;
     private final LongAdder published = new LongAdder();
     private final Set<Topic> unauthorized = ConcurrentHashMap.newKeySet();
     private volatile long failingSince;
@@ -112,6 +113,11 @@ public final class EventPublisher implements AutoCloseable {
      */
     public void publishBatched(Event event) {
         outbox.addDeferred(Envelope.of(source, Instant.now(), event), LEISURE);
+    }
+
+    /** Signs every event that is sent from now on. */
+    public void signWith(SigningKey signing) {
+        key = signing;
     }
 
     /** Returns the number of queued events. */
@@ -300,7 +306,7 @@ public final class EventPublisher implements AutoCloseable {
         }
     }
 
-    private static ProducerRecord<String, byte[]> record(Envelope envelope) {
+    private ProducerRecord<String, byte[]> record(Envelope envelope) {
         ProducerRecord<String, byte[]> record =
                 new ProducerRecord<>(
                         EventType.of(envelope.data()).topic().kafkaName(),
@@ -310,6 +316,11 @@ public final class EventPublisher implements AutoCloseable {
                 .forEach(
                         (name, value) ->
                                 record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
+        SigningKey signing = key;
+        if (signing != null) {
+            String signature = signing.sign(EventType.of(envelope.data()).type(), record.value());
+            record.headers().add(SigningKey.HEADER, signature.getBytes(StandardCharsets.UTF_8));
+        }
         return record;
     }
 }

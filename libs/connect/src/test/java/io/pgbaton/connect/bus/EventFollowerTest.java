@@ -87,7 +87,8 @@ class EventFollowerTest {
     }
 
     private void follow() {
-        follower = new EventFollower(Set.of(Topic.ALERTS), this::hear, this::consumer);
+        follower =
+                new EventFollower(Set.of(Topic.ALERTS), (event, _) -> hear(event), this::consumer);
         await().until(() -> !consumers.isEmpty() && !consumers.getFirst().assignment().isEmpty());
     }
 

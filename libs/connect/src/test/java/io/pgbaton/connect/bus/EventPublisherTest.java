@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.events.AlertResolved;
+import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.NodeRejoined;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -61,6 +63,41 @@ class EventPublisherTest {
                             assertThat(envelope.data()).isEqualTo(event("n1"));
                         });
         await().untilAsserted(() -> assertThat(publisher.published()).isEqualTo(1));
+    }
+
+    @Test
+    void shouldSignAnEventSoThatNoOtherKeyBodyOrTypeMatches() {
+        // Given
+        SigningKey key = new SigningKey();
+        publisher.signWith(key);
+
+        // When
+        publisher.publish(event("n1"));
+        await().until(() -> completeNext());
+
+        // Then
+        ProducerRecord<String, byte[]> sent = newest().history().getFirst();
+        Envelope same = Envelope.of("/pgbaton/test/a", Instant.EPOCH, event("n1"));
+        Envelope otherType =
+                Envelope.of(
+                        "/pgbaton/test/a",
+                        Instant.EPOCH,
+                        new NodeRejoined("orders", "pg1", 2, "rewound", Instant.EPOCH));
+        ConsumerRecord<String, byte[]> received = received(sent, sent.value());
+        ConsumerRecord<String, byte[]> changed = received(sent, EventCodec.body(otherType));
+        assertThat(EventRecord.signer(received, same).has(key.publicKey())).isTrue();
+        assertThat(EventRecord.signer(received, same).has(new SigningKey().publicKey())).isFalse();
+        assertThat(EventRecord.signer(received, same).has("no key")).isFalse();
+        assertThat(EventRecord.signer(received, otherType).has(key.publicKey())).isFalse();
+        assertThat(EventRecord.signer(changed, same).has(key.publicKey())).isFalse();
+    }
+
+    private static ConsumerRecord<String, byte[]> received(
+            ProducerRecord<String, byte[]> sent, byte[] body) {
+        ConsumerRecord<String, byte[]> record =
+                new ConsumerRecord<>(sent.topic(), 0, 0, sent.key(), body);
+        sent.headers().forEach(record.headers()::add);
+        return record;
     }
 
     @Test

@@ -163,6 +163,12 @@ public record ClusterStatus(
         }
     }
 
-    /** The health-monitors that are running at a vantage. An empty list indicates a problem. */
-    public record VantageLine(String vantage, List<String> alive) {}
+    /**
+     * The health-monitors that are running at a vantage. An empty list indicates a problem.
+     *
+     * @param kafkaFallback whether one of them signs its observations, so that they also count when
+     *     they come from Kafka; null if that is unknown
+     */
+    public record VantageLine(
+            String vantage, List<String> alive, @Nullable Boolean kafkaFallback) {}
 }

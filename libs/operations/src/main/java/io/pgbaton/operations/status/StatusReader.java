@@ -163,7 +163,7 @@ public final class StatusReader {
                 NodeLines.of(seen, null, null, null, now),
                 poolLines(cluster, Map.of(), null),
                 vantages.stream()
-                        .map(v -> new ClusterStatus.VantageLine(v, List.of("answers")))
+                        .map(v -> new ClusterStatus.VantageLine(v, List.of("answers"), null))
                         .toList(),
                 List.of(),
                 notes);
@@ -293,8 +293,19 @@ public final class StatusReader {
         }
         monitors.forEach((v, alive) -> lines.put(v, List.copyOf(alive.keySet())));
         return lines.entrySet().stream()
-                .map(e -> new ClusterStatus.VantageLine(e.getKey(), e.getValue()))
+                .map(
+                        e ->
+                                new ClusterStatus.VantageLine(
+                                        e.getKey(),
+                                        e.getValue(),
+                                        anySigns(monitors.get(e.getKey()))))
                 .toList();
+    }
+
+    private static @Nullable Boolean anySigns(@Nullable Map<String, Member> monitors) {
+        return monitors == null
+                ? null
+                : monitors.values().stream().anyMatch(monitor -> monitor.publicKey() != null);
     }
 
     private static <T extends OperatorRequest> @Nullable T underWay(@Nullable T order) {
