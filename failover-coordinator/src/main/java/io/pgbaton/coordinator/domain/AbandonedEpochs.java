@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -203,16 +204,23 @@ public record AbandonedEpochs(Topology topology, Collection<EpochRecord> epochs)
 
     /**
      * Returns the quorum rule with which a promoted candidate is retried [H3]: all other promotable
-     * nodes are added as voters, and the number of acknowledgements is unchanged.
+     * nodes are added as voters. The number of acknowledgements is unchanged, unless {@code
+     * whenShort: degrade} applies as it does in step 5.
+     *
+     * @param available tests whether a node can acknowledge the candidate's commits
      */
-    public static QuorumRule widened(ClusterSpec spec, QuorumRule rule, Epoch epoch) {
+    public static QuorumRule widened(
+            ClusterSpec spec, QuorumRule rule, Epoch epoch, Predicate<String> available) {
         SortedSet<String> voters = new TreeSet<>(rule.voters());
         spec.nodes().stream()
                 .filter(ClusterSpec.Node::promotable)
                 .map(ClusterSpec.Node::name)
                 .filter(node -> !node.equals(rule.primary()))
                 .forEach(voters::add);
-        return new QuorumRule(epoch, rule.primary(), voters, rule.n());
+        boolean degrades =
+                spec.durability().whenShort() == ClusterSpec.WhenShort.DEGRADE
+                        && voters.stream().noneMatch(available);
+        return new QuorumRule(epoch, rule.primary(), voters, degrades ? 0 : rule.n());
     }
 
     private static Set<String> names(Collection<Revoked> revoked) {

@@ -147,7 +147,10 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                 .map(Promotion::rule)
                 .filter(rule -> rule.primary().equals(promotion.rule().primary()))
                 .filter(rule -> !rule.voters().contains(topology.primary()))
-                .filter(rule -> !AbandonedEpochs.widened(spec, rule, rule.epoch()).equals(rule))
+                .filter(
+                        rule ->
+                                !AbandonedEpochs.widened(spec, rule, rule.epoch(), _ -> true)
+                                        .equals(rule))
                 .anyMatch(rule -> rule.voters().contains(log.node()));
     }
 

@@ -70,11 +70,18 @@ public final class NextEpochOption {
         QuorumRule rule = candidate.rule();
         List<String> reachable =
                 rule.voters().stream().filter(voter -> evidence.state(voter).isPresent()).toList();
-        boolean more = !AbandonedEpochs.widened(spec, rule, rule.epoch()).equals(rule);
-        return open.phase() == RecoveryPhase.SEALING && !rule.acknowledgedBy(reachable) && more
+        QuorumRule next =
+                AbandonedEpochs.widened(
+                        spec, rule, rule.epoch(), node -> evidence.state(node).isPresent());
+        return open.phase() == RecoveryPhase.SEALING
+                        && !rule.acknowledgedBy(reachable)
+                        && !next.equals(rule)
                 ? Optional.of(
                         candidate.node()
-                                + " is waiting for unreachable voters; other standbys may be able to acknowledge instead")
+                                + " is waiting for unreachable voters; "
+                                + (next.synchronous()
+                                        ? "other standbys may be able to acknowledge instead"
+                                        : "whenShort: degrade lets it commit without them"))
                 : Optional.empty();
     }
 

@@ -55,7 +55,7 @@ final class PodLabels {
         return switch (node.role()) {
             case PRIMARY -> moving ? null : PRIMARY;
             case STANDBY -> STANDBY;
-            case PRIMARY_IN_RECOVERY, OLD_PRIMARY, UNKNOWN -> null;
+            case PRIMARY_IN_RECOVERY, NEW_PRIMARY, OLD_PRIMARY, UNKNOWN -> null;
         };
     }
 }

@@ -39,7 +39,7 @@ final class GuardWatch {
         if (ours && migration.finished() && !keys.state().members().isEmpty()) {
             alert.raise(
                     Severity.CRITICAL,
-                    "Patroni is running on %s, although pgbaton manages the cluster. Do not resume it, because it would stop PostgreSQL. Stop it: systemctl mask --now patroni"
+                    "Patroni is running on %s, although pgbaton manages the cluster. Do not resume it, because it would stop PostgreSQL. Stop it: systemctl disable --now patroni; systemctl mask patroni"
                             .formatted(String.join(", ", keys.state().members().keySet())));
         } else {
             alert.clear();

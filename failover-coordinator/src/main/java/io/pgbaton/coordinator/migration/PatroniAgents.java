@@ -73,7 +73,7 @@ final class PatroniAgents {
     String stop(Patroni patroni, ClusterSpec nodes, MigrationPlan.Step step) {
         ClusterSpec.Command command = patroni.stop();
         return command == null
-                ? "stop Patroni on %s, in this order, and keep it from starting again: systemctl mask --now patroni"
+                ? "stop Patroni on %s, in this order, and keep it from starting again: systemctl disable --now patroni; systemctl mask patroni"
                         .formatted(String.join(", ", step.nodes()))
                 : step.text() + run("stop", command, nodes.nodeOrThrow(step.nodes().getFirst()));
     }

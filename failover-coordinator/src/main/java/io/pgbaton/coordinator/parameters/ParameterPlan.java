@@ -54,6 +54,16 @@ record ParameterPlan(
         return writes.isEmpty() && record.equals(node.recorded());
     }
 
+    /** Returns whether a removed parameter is reset only by the next plan. */
+    boolean needsAnotherPass() {
+        return record.entries().entrySet().stream()
+                .anyMatch(
+                        entry ->
+                                entry.getValue().value() == null
+                                        && writes.getOrDefault(entry.getKey(), Optional.empty())
+                                                .isPresent());
+    }
+
     private void declare(
             String name,
             String value,
@@ -88,7 +98,13 @@ record ParameterPlan(
             return;
         }
         if (state.written() != null) {
-            writes.put(name, Optional.empty());
+            // A reset does not clear pending_restart, so the running value is written first.
+            // ALTER SYSTEM cannot write an empty list.
+            boolean flagged =
+                    state.pending()
+                            && !state.running().isEmpty()
+                            && !isWritten(name, state.running(), state);
+            writes.put(name, flagged ? Optional.of(state.running()) : Optional.empty());
         }
         if (state.written() != null || state.pending()) {
             record.entries().put(name, new ManagedParameters.Entry(null, fallback(state), null));

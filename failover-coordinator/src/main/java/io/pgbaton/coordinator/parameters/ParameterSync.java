@@ -44,8 +44,8 @@ final class ParameterSync {
     }
 
     /**
-     * Returns the state of the nodes after the changes, or empty if the pass must be repeated
-     * because another session held a node's lock.
+     * Returns the state of the nodes after the changes, or empty if the pass must be repeated, for
+     * example because another session held a node's lock.
      */
     Optional<ParameterReport> run() {
         Map<String, NodeParameters> read = new TreeMap<>();
@@ -89,7 +89,7 @@ final class ParameterSync {
                                                     + " differs from spec.parameters, and is not changed until pgbaton release"));
         } else if (!plan.isDoneOn(found)) {
             Optional<ControlSession> opened = access.openControlIfFree(node);
-            settled &= opened.isPresent();
+            settled &= opened.isPresent() && !plan.needsAnotherPass();
             if (opened.isPresent()) {
                 try (ControlSession control = opened.get()) {
                     drift.putAll(write(control, plan, found.recorded().unfinished()));

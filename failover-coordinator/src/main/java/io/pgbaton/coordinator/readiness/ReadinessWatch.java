@@ -178,6 +178,9 @@ public final class ReadinessWatch {
     /** Returns a forecast of the next failover, corrected by the last readiness check. */
     public Forecast.Succession adjustForecast(Forecast.Succession succession) {
         Found found = last;
+        if (found.holds().isZero() && succession instanceof Forecast.Succession.Of some) {
+            return new Forecast.Succession.Unchecked(some.nodes());
+        }
         return Forecast.adjustForReadiness(succession, found.readiness(), found.logins());
     }
 

@@ -9,6 +9,7 @@ import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.WalPosition;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
@@ -18,6 +19,7 @@ import io.pgbaton.coordinator.domain.Lineage;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalStore;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -265,10 +267,31 @@ final class PromoteAndSeal {
             return leaveJournalOpen(
                     now,
                     Veto.TOO_FEW_REACHABLE,
-                    "promoted, but the marker at %s is not acknowledged by %s; a standby can follow %s only if its replication login succeeds (password file, pg_hba.conf, certificates); see the standbys' logs for login errors"
-                            .formatted(marker, rule, rule.primary()));
+                    "promoted, but the marker at %s is not acknowledged by %s; %s"
+                            .formatted(marker, rule, remedy(now, followers)));
         }
         return seal(now, timeline, followers);
+    }
+
+    private String remedy(Journal journal, Followers.Result followers) {
+        QuorumRule rule = candidate(journal).rule();
+        if (rule.acknowledgedBy(followers.following())) {
+            return "a standby can follow %s only if its replication login succeeds (password file, pg_hba.conf, certificates); see the standbys' logs for login errors"
+                    .formatted(rule.primary());
+        }
+        List<String> missing =
+                rule.voters().stream()
+                        .filter(voter -> !followers.following().contains(voter))
+                        .toList();
+        boolean mayDegrade =
+                followers.following().isEmpty()
+                        && !journal.forced()
+                        && context.spec().durability().whenShort() == ClusterSpec.WhenShort.BLOCK;
+        return "writes wait for a standby: start or restart PostgreSQL on "
+                + String.join(" or ", missing)
+                + (mayDegrade
+                        ? ", or set durability.whenShort: degrade to accept writes without a standby"
+                        : "");
     }
 
     private Outcome seal(Journal journal, int timeline, Followers.Result followers) {

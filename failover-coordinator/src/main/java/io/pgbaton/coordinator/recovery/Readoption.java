@@ -196,7 +196,14 @@ final class Readoption {
                                                 AbandonedEpochs.widened(
                                                         context.spec(),
                                                         newest.rule(),
-                                                        journal.epoch()),
+                                                        journal.epoch(),
+                                                        node ->
+                                                                revoked.stream()
+                                                                        .anyMatch(
+                                                                                one ->
+                                                                                        one.node()
+                                                                                                .equals(
+                                                                                                        node))),
                                                 newest.fork()),
                                         Recovery.restoreCommands(List.copyOf(revoked))));
         context.tellAdvanced(

@@ -17,6 +17,7 @@ import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Preflight;
 import io.pgbaton.coordinator.domain.Quorum;
+import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
 import io.pgbaton.coordinator.recovery.NodeAccess;
@@ -203,6 +204,9 @@ final class Switchovers {
             report = storageCheck(topology, evidence).checkAndReport(report);
         }
         report = withPausedStandbyNote(report, evidence);
+        if (request.dryRun() && judgement.verdict() instanceof Verdict.Healthy) {
+            report = new UnloggedTables(context, topology.primary()).addTo(report);
+        }
         SwitchoverRequest.Drain options = request.drain();
         DrainPlan plan =
                 options == null

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -163,6 +164,32 @@ class ForecastPropertyTest {
         // Then
         assertThat(found)
                 .isEqualTo(!meant && !outlook.losses().getFirst().then().endsWith(" takes over"));
+    }
+
+    @Example
+    void shouldPredictThatWritesWaitAfterTheLastStandbyIsPromoted() {
+        // When, Then
+        assertThat(afterShrink("").told())
+                .isEqualTo(
+                        "If pg1 is lost, pg2 takes over, but writes then wait until another node is back as its standby.");
+        assertThat(afterShrink("").harm()).isTrue();
+        assertThat(afterShrink("  durability: { whenShort: degrade }\n").then())
+                .isEqualTo("pg2 takes over");
+    }
+
+    private static FailureForecast.Loss afterShrink(String file) {
+        DeciderFixture alive =
+                new Cluster(Map.of("pg2", Standby.STREAMS, "pg3", Standby.DOWN), file, false)
+                        .alive();
+        return new Forecast(
+                        alive.context.spec(),
+                        alive.topology("pg1"),
+                        alive.evidence(),
+                        ComponentStatus.UNKNOWN,
+                        Set.of("pg2"))
+                .outlook(_ -> new Forecast.Succession.Of(List.of("pg2")))
+                .losses()
+                .getFirst();
     }
 
     private static FailureForecast outlook(Cluster cluster) {

@@ -261,7 +261,10 @@ class AbandonedEpochsTest {
         // When
         QuorumRule widened =
                 AbandonedEpochs.widened(
-                        Fixtures.specNeverPromoting(5, "pg4", "pg5"), rule, new Epoch(6));
+                        Fixtures.specNeverPromoting(5, "pg4", "pg5"),
+                        rule,
+                        new Epoch(6),
+                        _ -> false);
 
         // Then
         assertThat(widened).isEqualTo(Fixtures.rule(6, "pg2", n, "pg1", "pg3", "pg4"));

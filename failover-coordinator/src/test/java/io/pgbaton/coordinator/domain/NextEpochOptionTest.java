@@ -9,12 +9,15 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -187,6 +190,31 @@ class NextEpochOptionTest {
 
         // Then
         assertThat(way).isEmpty();
+    }
+
+    @Test
+    void shouldLetAPromotedCandidateDegradeOnlyIfNoOtherNodeIsReachable() {
+        // Given
+        ClusterSpec degrades =
+                ClusterFiles.orders("pg%d", "10.0.0.%d", "  durability: { whenShort: degrade }\n");
+        QuorumRule all = Fixtures.rule(4, "pg2", 1, "pg1", "pg3");
+        Supplier<Optional<String>> option =
+                () ->
+                        NextEpochOption.of(
+                                degrades,
+                                Fixtures.topology(3, 1),
+                                List.of(record(all)),
+                                open(begun(), all, RecoveryPhase.SEALING),
+                                seen.evidence());
+        seen.state("pg2", onTheNewTimeline(false), "a", "b", "c");
+
+        // When
+        Optional<String> alone = option.get();
+        seen.cutOff("pg3");
+
+        // Then
+        assertThat(alone).hasValueSatisfying(says("whenShort: degrade"));
+        assertThat(option.get()).isEmpty();
     }
 
     private Optional<String> of(QuorumRule rule, RecoveryPhase phase) {

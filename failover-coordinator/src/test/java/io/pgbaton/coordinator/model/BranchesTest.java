@@ -181,7 +181,8 @@ class BranchesTest {
 
         /** H3: the last candidate is back, and is chosen again under a wider rule. */
         private void again(Journal.Candidate before, int epoch) {
-            QuorumRule rule = AbandonedEpochs.widened(spec, before.rule(), new Epoch(epoch));
+            QuorumRule rule =
+                    AbandonedEpochs.widened(spec, before.rule(), new Epoch(epoch), _ -> true);
             trace.add("%n%s again".formatted(rule));
             serve(new Journal.Candidate(before.node(), rule, before.fork()), chosenWith(before));
         }

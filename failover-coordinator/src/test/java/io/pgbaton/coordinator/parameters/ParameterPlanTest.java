@@ -58,6 +58,19 @@ class ParameterPlanTest {
     }
 
     @Test
+    void shouldWriteTheRunningValueBeforeItResetsAParameterThatNeverTookEffect() {
+        // When
+        ParameterPlan first = plan(Map.of(), node(RECORDED, BUFFERS, state("1GB", true)));
+        ParameterPlan second = plan(Map.of(), node(first.record(), BUFFERS, state("8192", false)));
+
+        // Then
+        assertThat(first.writes()).isEqualTo(Map.of(BUFFERS, Optional.of("8192")));
+        assertThat(first.needsAnotherPass()).isTrue();
+        assertThat(second.writes()).isEqualTo(Map.of(BUFFERS, Optional.empty()));
+        assertThat(second.needsAnotherPass()).isFalse();
+    }
+
+    @Test
     void shouldWithdrawARejectedValueOnlyFromNodesThatDoNotRunWithIt() {
         // Given
         Map<String, String> declared = Map.of(BUFFERS, "1GB");

@@ -7,9 +7,11 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +26,16 @@ class ReadinessWatchTest {
     private NodeException.Kind failure = NodeException.Kind.REJECTED;
     private long nanos;
     private final ReadinessWatch watch = new ReadinessWatch(context(), () -> nanos);
+
+    @Test
+    void shouldNotForecastThatANodeIsReadyBeforeTheFirstCheck() {
+        // When
+        Forecast.Succession forecast =
+                watch.adjustForecast(new Forecast.Succession.Of(List.of("pg2")));
+
+        // Then
+        assertThat(forecast).isEqualTo(new Forecast.Succession.Unchecked(List.of("pg2")));
+    }
 
     @Test
     void shouldAlertOnAProblemThatIsFoundTwice() {

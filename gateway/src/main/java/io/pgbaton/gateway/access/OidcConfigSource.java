@@ -79,9 +79,12 @@ public final class OidcConfigSource implements ConfigSourceFactory {
                 "quarkus.oidc.token-state-manager.encryption-secret",
                 Sha256.of("session " + secret));
         quarkus.put("quarkus.oidc.authentication.state-secret", Sha256.of("state " + secret));
-        quarkus.put(
-                "quarkus.oidc.roles.role-claim-path",
-                setting.apply("oidc.groups-claim").orElse("groups"));
+        String claim = setting.apply("oidc.groups-claim").orElse("groups");
+        quarkus.put("quarkus.oidc.roles.role-claim-path", claim);
+        if (!claim.equals("scope") && !claim.equals("scp")) {
+            // A claim that is one string names one group. This regular expression never matches.
+            quarkus.put("quarkus.oidc.roles.role-claim-separator", "(?!)");
+        }
         quarkus.put(
                 "quarkus.oidc.authentication.scopes",
                 setting.apply("oidc.scopes").orElse("profile"));

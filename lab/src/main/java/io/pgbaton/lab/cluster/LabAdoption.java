@@ -111,4 +111,13 @@ public final class LabAdoption {
         command.addAll(List.of(arguments));
         return Commands.run(command.toArray(String[]::new));
     }
+
+    /** Returns the output of {@code pgbaton status}, whatever its exit status. */
+    public static String status(Lab lab) {
+        try {
+            return cli(lab, "status");
+        } catch (LabFailure unhealthy) {
+            return unhealthy.advice();
+        }
+    }
 }

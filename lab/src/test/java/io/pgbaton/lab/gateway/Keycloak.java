@@ -44,6 +44,17 @@ final class Keycloak implements AutoCloseable {
                 "config": {"included.client.audience": "%1$s", "access.token.claim": "true"}}]}
             """;
 
+    /** The client {@code one-group}, whose tokens have the groups claim as a single string. */
+    private static final String ONE_GROUP_CLIENT =
+            """
+            {"clientId": "one-group", "secret": "%s", "directAccessGrantsEnabled": true,
+             "protocolMappers": [
+              {"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-hardcoded-claim-mapper",
+               "config": {"claim.name": "groups", "claim.value": "former dba", "jsonType.label": "String", "access.token.claim": "true"}},
+              {"name": "audience", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
+               "config": {"included.client.audience": "pgbaton", "access.token.claim": "true"}}]}
+            """;
+
     private static final String USER =
             """
             {"username": "%1$s", "enabled": true, "email": "%1$s@example.org", "firstName": "%1$s", "lastName": "test", "groups": [%2$s],
@@ -65,12 +76,13 @@ final class Keycloak implements AutoCloseable {
         Files.writeString(
                 Files.createDirectories(home.resolve("data/import")).resolve("lab-realm.json"),
                 """
-                {"realm": "lab", "enabled": true, "accessTokenLifespan": %d, "groups": [{"name": "dba"}], "clients": [%s, %s], "users": [%s, %s]}
+                {"realm": "lab", "enabled": true, "accessTokenLifespan": %d, "groups": [{"name": "dba"}], "clients": [%s, %s, %s], "users": [%s, %s]}
                 """
                         .formatted(
                                 TOKEN_SECONDS,
                                 client("pgbaton"),
                                 client("other"),
+                                ONE_GROUP_CLIENT.formatted(CLIENT_SECRET),
                                 USER.formatted("ann", "\"dba\""),
                                 USER.formatted("guest", "")));
         URI issuer = URI.create(ISSUER);

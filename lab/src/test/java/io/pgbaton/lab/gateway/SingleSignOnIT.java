@@ -106,6 +106,15 @@ class SingleSignOnIT {
                                                         + keycloak.accessToken("pgbaton", "guest"))
                                         .statusCode())
                         .isEqualTo(403);
+                assertThat(
+                                release(
+                                                Console.URL,
+                                                "Authorization",
+                                                "Bearer "
+                                                        + keycloak.accessToken(
+                                                                "one-group", "guest"))
+                                        .statusCode())
+                        .isEqualTo(403);
 
                 // People: every gateway accepts the session, but not from another site
                 browser.width(1200);

@@ -227,6 +227,27 @@ class ParametersIT {
                 """));
     }
 
+    @Test
+    @Tag("long-recovery")
+    void shouldNeedNoRestartAfterAChangeIsWithdrawn() {
+        // Given
+        List<String> started = startTimes();
+        declare("max_files_per_process: 900");
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(status().split(", restart pending", -1)).hasSize(4));
+
+        // When
+        declare("");
+
+        // Then
+        await().atMost(SOON)
+                .until(() -> CLUSTER.etcd().get(Key.parameters(LabClusterFile.CLUSTER)).isEmpty());
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(status()).doesNotContain("restart pending"));
+        assertThat(startTimes()).isEqualTo(started);
+    }
+
     private void declare(String parameters) {
         LabAdoption.reapply(lab, yaml -> yaml + "  parameters: { " + parameters + " }\n");
     }
@@ -240,11 +261,7 @@ class ParametersIT {
     }
 
     private String status() {
-        try {
-            return cli("status");
-        } catch (LabFailure unhealthy) {
-            return unhealthy.advice();
-        }
+        return LabAdoption.status(lab);
     }
 
     private void awaitStatus(String text) {

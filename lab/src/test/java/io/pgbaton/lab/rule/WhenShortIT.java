@@ -17,9 +17,11 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -95,6 +97,43 @@ class WhenShortIT {
         assertThat(alone.rule().n()).isZero();
         await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
         write();
+    }
+
+    /** Follows the advice that {@code status} gives when the last standby was promoted. */
+    @Test
+    @Tag("long-recovery")
+    void shouldExplainWhyAPromotedStandbyWaitsAndAcceptWritesOnceTheClusterMayDegrade() {
+        // Given
+        LabAdoption.reapply(lab, text -> text.replace("shrinkAfter: 10s", "shrinkAfter: 1s"));
+        String first = topology().primary();
+        List<String> standbys = List.copyOf(topology().rule().voters());
+        String last = standbys.getFirst();
+        lab.kill(standbys.getLast());
+        awaitStatus(last + " takes over, but writes then wait");
+
+        // When
+        lab.kill(first);
+
+        // Then
+        assertThat(awaitStatus("or set durability.whenShort: degrade"))
+                .containsPattern(last + " +new primary .* writes wait for a standby")
+                .doesNotContain("WRITABLE", "login errors");
+
+        // When
+        degrade();
+
+        // Then
+        await("the last one", t -> t.primary().equals(last) && t.rule().n() == 0);
+        write();
+        lab.start(standbys.getLast());
+        lab.restart(first);
+        await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
+    }
+
+    private static String awaitStatus(String text) {
+        return Awaitility.await()
+                .atMost(SOON)
+                .until(() -> LabAdoption.status(lab), status -> status.contains(text));
     }
 
     private static void degrade() {

@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ public record Forecast(
          * which could not be tested.
          */
         record Untested(Collection<String> nodes, String why) implements Succession {}
+
+        /** One of the listed nodes would be promoted, but no readiness check has run yet. */
+        record Unchecked(Collection<String> nodes) implements Succession {}
 
         /**
          * No node would be promoted without an operator's action.
@@ -115,9 +119,11 @@ public record Forecast(
     private FailureForecast.Loss primary(Succession next) {
         String primary = topology.primary();
         return switch (next) {
-            case Succession.Of some ->
-                    new FailureForecast.Loss(
-                            primary, false, String.join(" or ", some.nodes()) + " takes over");
+            case Succession.Of some -> takeover(some.nodes(), "");
+            case Succession.Unchecked open ->
+                    takeover(
+                            open.nodes(),
+                            ", provided that it passes the readiness checks, which have not run yet");
             case Succession.AtRisk risk ->
                     new FailureForecast.Loss(
                             primary,
@@ -127,14 +133,44 @@ public record Forecast(
                                             String.join(" and ", risk.notReady()),
                                             risk.notReady().size() == 1 ? "is" : "are"));
             case Succession.Untested open ->
-                    new FailureForecast.Loss(
-                            primary,
-                            false,
-                            "%s takes over, provided that the replication role can log in there; that is untested, because %s"
-                                    .formatted(String.join(" or ", open.nodes()), open.why()));
+                    takeover(
+                            open.nodes(),
+                            ", provided that the replication role can log in there; that is untested, because "
+                                    + open.why());
             case Succession.Nobody nobody ->
                     FailureForecast.Loss.withoutSuccessor(primary, !nobody.meant(), nobody.why());
         };
+    }
+
+    /**
+     * A cluster of two nodes has no second standby by design, so the wait counts as no harm there.
+     */
+    private FailureForecast.Loss takeover(Collection<String> nodes, String condition) {
+        List<String> promotable =
+                spec.nodes().stream()
+                        .filter(ClusterSpec.Node::promotable)
+                        .map(ClusterSpec.Node::name)
+                        .toList();
+        long standbys =
+                promotable.stream()
+                        .filter(
+                                node ->
+                                        evidence.state(node)
+                                                .filter(NodeState::inRecovery)
+                                                .isPresent())
+                        .count();
+        boolean waits =
+                spec.engine() == ClusterSpec.Engine.STREAMING
+                        && spec.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
+                        && standbys < 2;
+        return new FailureForecast.Loss(
+                topology.primary(),
+                waits && promotable.size() > 2,
+                String.join(" or ", nodes)
+                        + " takes over"
+                        + (waits
+                                ? ", but writes then wait until another node is back as its standby"
+                                : condition));
     }
 
     private List<FailureForecast.Loss> others() {

@@ -26,6 +26,8 @@ public record ServerVersion(int number) {
      */
     public static final int OLDEST_MAJOR = 15;
 
+    private static final int NEWEST_TESTED_MAJOR = 18;
+
     public int major() {
         return number / MAJOR;
     }
@@ -35,7 +37,10 @@ public record ServerVersion(int number) {
         return major() >= OLDEST_MAJOR;
     }
 
-    /** Returns a warning for each high-availability feature that this major version lacks. */
+    /**
+     * Returns a warning for each high-availability feature that this major version lacks, or
+     * because it is untested.
+     */
     public List<String> limitations() {
         List<String> warnings = new ArrayList<>();
         if (major() < 17) {
@@ -47,6 +52,11 @@ public record ServerVersion(int number) {
             warnings.add(
                     "PostgreSQL %d cannot reserve a connection for pgbaton: a standby that has reached max_connections can block a failover, so limit the clients' connections (docs/versions.md)"
                             .formatted(major()));
+        }
+        if (major() > NEWEST_TESTED_MAJOR) {
+            warnings.add(
+                    "PostgreSQL %d is untested: this release of pgbaton supports %d to %d (docs/versions.md)"
+                            .formatted(major(), OLDEST_MAJOR, NEWEST_TESTED_MAJOR));
         }
         return warnings;
     }

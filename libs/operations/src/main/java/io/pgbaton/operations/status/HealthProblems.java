@@ -61,7 +61,7 @@ public final class HealthProblems {
             case STANDBY ->
                     state.isExactly(NodeCondition.Kind.STREAMING)
                             || state.isExactly(NodeCondition.Kind.DELAYED);
-            case PRIMARY_IN_RECOVERY, OLD_PRIMARY, UNKNOWN -> false;
+            case PRIMARY_IN_RECOVERY, NEW_PRIMARY, OLD_PRIMARY, UNKNOWN -> false;
         };
     }
 

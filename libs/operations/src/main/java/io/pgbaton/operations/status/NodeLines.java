@@ -31,6 +31,9 @@ public final class NodeLines {
     private final @Nullable NodeState primarySays;
     private final boolean ofRecord;
 
+    /** The candidate of the open journal, or null if there is none. */
+    private final Journal.@Nullable Candidate candidate;
+
     /**
      * Returns a row for each node of a cluster, in the order of its spec.
      *
@@ -46,7 +49,10 @@ public final class NodeLines {
         String primary = topology == null ? null : topology.primary();
         boolean moving = topology != null && journal != null && journal.blocksClients(topology);
         Reads reads = spec == null ? Reads.DEFAULT : spec.reads();
-        List<ClusterStatus.NodeLine> lines = new NodeLines(seen, spec, primary, now).lines(spec);
+        Journal.Candidate candidate =
+                journal == null || journal.phase().terminal() ? null : journal.candidate();
+        List<ClusterStatus.NodeLine> lines =
+                new NodeLines(seen, spec, primary, candidate, now).lines(spec);
         ReadEndpointPolicy door = new ReadEndpointPolicy(lines, reads, moving);
         return lines.stream().map(line -> line.withoutReads(door.objection(line))).toList();
     }
@@ -61,7 +67,9 @@ public final class NodeLines {
             Collection<NodeObserved> seen,
             @Nullable ClusterSpec spec,
             @Nullable String primary,
+            Journal.@Nullable Candidate candidate,
             Instant now) {
+        this.candidate = candidate;
         Map<String, List<NodeObserved>> byNode = new TreeMap<>();
         if (spec != null) {
             spec.nodes()
@@ -105,12 +113,15 @@ public final class NodeLines {
             @Nullable ClusterSpec spec) {
         boolean isPrimary = node.equals(primary);
         NodeState said = observed.responds() ? observed.lastReportedState().orElse(null) : null;
+        boolean promoted = !isPrimary && isPromoted(node, said);
         return new ClusterStatus.NodeLine(
                 node,
                 declared == null ? "-" : declared.endpoint(),
-                role(isPrimary, said),
+                promoted ? NodeRole.NEW_PRIMARY : role(isPrimary, said),
                 declared == null ? "-" : declared.region(),
-                observed.state(isPrimary),
+                promoted
+                        ? new NodeCondition(NodeCondition.Kind.WRITES_WAIT, " for a standby")
+                        : observed.state(isPrimary),
                 said == null ? null : said.timeline(),
                 said == null || isPrimary ? null : lagBytes(node, said),
                 said == null || isPrimary ? null : lagSeconds(said),
@@ -134,6 +145,15 @@ public final class NodeLines {
                 .map(ClusterSpec.Node::name)
                 .findFirst()
                 .orElseGet(() -> isFed(node) ? primary : null);
+    }
+
+    /** A candidate that is writable on the old timeline was killed in mid-promotion [T10]. */
+    private boolean isPromoted(String node, @Nullable NodeState said) {
+        return candidate != null
+                && candidate.node().equals(node)
+                && said != null
+                && !said.inRecovery()
+                && said.timeline() > candidate.fork().timeline();
     }
 
     private boolean isFed(String standby) {

@@ -9,6 +9,8 @@ public enum NodeRole {
     /** The recorded primary, which reports that it is in recovery. */
     PRIMARY_IN_RECOVERY("primary, in recovery"),
     STANDBY("standby"),
+    /** The promoted candidate of a failover or switchover that is not complete yet. */
+    NEW_PRIMARY("new primary"),
     /** A node that is not in recovery although it is not the primary. */
     OLD_PRIMARY("old primary"),
     /** The node does not respond, and etcd provides no topology. */
