@@ -18,6 +18,7 @@ import io.pgbaton.lab.chaos.history.HistoryJudgement;
 import io.pgbaton.lab.chaos.history.Violation;
 import io.pgbaton.lab.chaos.history.Violation.Kind;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
+import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
@@ -87,7 +88,13 @@ final class Round {
                         Load.start(
                                 lab, () -> watch.topology().primary(), history, number * LISTS)) {
             load.awaitBegin(SERVICE);
-            ClusterRoles roles = new ClusterRoles(lab, before.primary(), decider(), pendingStarts);
+            ForecastCheck forecast =
+                    new ForecastCheck(() -> LabAdoption.status(lab), history::note);
+            forecast.record();
+            ClusterRoles roles =
+                    new ClusterRoles(
+                            lab, before.primary(), decider(), pendingStarts, forecast::record);
+            List<String> lost = new ArrayList<>();
             List<Struck> struck = new ArrayList<>();
             Set<String> broken = new HashSet<>();
             FaultSchedule schedule = new FaultSchedule();
@@ -96,13 +103,21 @@ final class Round {
                 struck.add(new Struck(next, fault.target()));
                 broken.addAll(fault.nodes());
                 schedule.add(next, fault);
+                // The forecast covers one failure at a time.
+                fault.lost().filter(_ -> planned.size() == 1).ifPresent(lost::add);
             }
             boolean[] served = {false};
             long begin = System.nanoTime();
             schedule.run(
                     history::note,
                     () -> !watch.topology().epoch().equals(before.epoch()) && load.served(),
-                    () -> served[0] = load.served());
+                    () -> {
+                        served[0] = load.served();
+                        lost.forEach(
+                                part ->
+                                        forecast.verify(part, () -> load.awaitService(SERVICE))
+                                                .ifPresent(violations::add));
+                    });
             Optional<Duration> healing = heal(load, history);
             LoadReport pooled = load.pooled(begin);
             LoadReport direct = load.direct(begin);

@@ -12,8 +12,14 @@ import java.util.List;
  * @param primary the primary according to the sealed topology
  * @param decider the coordinator that is the decider
  * @param pendingStarts killed services that may still be restarting after the round
+ * @param recordForecast records the forecast again, for a fault that has a second stage
  */
-public record ClusterRoles(Lab lab, String primary, String decider, PendingStarts pendingStarts) {
+public record ClusterRoles(
+        Lab lab,
+        String primary,
+        String decider,
+        PendingStarts pendingStarts,
+        Runnable recordForecast) {
 
     /** Returns the names of all nodes except the primary. */
     public List<String> standbys() {

@@ -37,6 +37,10 @@ public enum FaultKind {
     ETCD_MEMBER(1, 2, 6, false, ETCD),
     /** A majority of the etcd members is killed. */
     ETCD_QUORUM(2, 4, 7, false, ETCD),
+    /**
+     * A majority of the etcd members is killed, and then the primary or every node is restarted.
+     */
+    RESTART_WITHOUT_ETCD(1, 2, 3, false, ETCD, PRIMARY, STANDBY),
     /** The Kafka broker is killed. */
     KAFKA_LOSS("kafka", 2, 3, 7, false, KAFKA),
     /** A coordinator is killed, usually the decider. */

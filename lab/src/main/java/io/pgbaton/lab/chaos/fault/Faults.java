@@ -25,8 +25,9 @@ public final class Faults {
     public static Fault aim(PlannedFault planned, ClusterRoles roles) {
         return switch (planned.kind()) {
             case HOST_KILL -> HostFaults.kill(roles);
-            case HOST_FREEZE -> HostFaults.freeze(roles);
-            case HOST_VANISH -> HostFaults.vanish(roles);
+            case HOST_FREEZE -> HostFaults.freeze(planned, roles);
+            case HOST_VANISH -> HostFaults.vanish(planned, roles);
+            case RESTART_WITHOUT_ETCD -> HostFaults.restartWithoutEtcd(planned, roles);
             case STANDBY_LOST_FIRST -> HostFaults.standbyFirst(planned, roles);
             case PRIMARY_CUT_FROM_STANDBYS -> LinkFaults.cutFromStandbys(roles);
             case PRIMARY_CUT_FROM_MONITORS -> LinkFaults.cutFromMonitors(roles);

@@ -1,33 +1,50 @@
 package io.pgbaton.lab.chaos.fault;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.cluster.StoredTopologies;
+import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 
 /** Faults that kill, freeze or disconnect whole database hosts. */
 final class HostFaults {
     /** Slightly longer than {@code durability.shrinkAfter} in the lab's cluster file. */
     private static final Duration SHRUNK = Duration.ofSeconds(13);
 
+    private static final Duration DETECTED = Duration.ofSeconds(4);
+    private static final Duration RESTART = Duration.ofSeconds(90);
+
     private HostFaults() {}
 
     static Fault kill(ClusterRoles roles) {
         Lab lab = roles.lab();
         String node = roles.primary();
-        return new Fault(node, List.of(node), () -> lab.kill(node), () -> lab.restart(node));
+        return new Fault(node, List.of(node), () -> lab.kill(node), () -> lab.restart(node))
+                .losing(node, true);
     }
 
-    static Fault freeze(ClusterRoles roles) {
+    static Fault freeze(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         String node = roles.primary();
-        return new Fault(node, List.of(node), () -> lab.freeze(node), () -> lab.thaw(node));
+        return new Fault(node, List.of(node), () -> lab.freeze(node), () -> lab.thaw(node))
+                .losing(node, outlastsDetection(planned));
     }
 
-    static Fault vanish(ClusterRoles roles) {
+    static Fault vanish(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         String node = roles.primary();
-        return new Fault(node, List.of(node), () -> lab.cut(node), () -> lab.heal(node));
+        return new Fault(node, List.of(node), () -> lab.cut(node), () -> lab.heal(node))
+                .losing(node, outlastsDetection(planned));
+    }
+
+    /** A shorter silence tests a false alarm, so it must not be prolonged until a failover. */
+    private static boolean outlastsDetection(PlannedFault planned) {
+        return planned.lasts().compareTo(DETECTED) > 0;
     }
 
     /**
@@ -41,17 +58,59 @@ final class HostFaults {
         Duration between =
                 planned.chance(0.25) ? SHRUNK : Duration.ofMillis(100 + planned.oneOf(2000));
         return new Fault(
-                standby + ", " + primary + " " + between.toMillis() + " ms later",
-                List.of(standby, primary),
+                        standby + ", " + primary + " " + between.toMillis() + " ms later",
+                        List.of(standby, primary),
+                        () -> {
+                            lab.kill(standby);
+                            pause(between);
+                            if (between.equals(SHRUNK)) {
+                                roles.recordForecast().run();
+                            }
+                            lab.kill(primary);
+                        },
+                        () -> {
+                            lab.restart(primary);
+                            lab.restart(standby);
+                        })
+                .losing(primary, between.equals(SHRUNK));
+    }
+
+    /**
+     * Returns a fault that takes etcd's quorum away, and then kills and restarts the primary or all
+     * nodes. Its injection fails unless the pool's clients can write again while etcd is still
+     * down.
+     */
+    static Fault restartWithoutEtcd(PlannedFault planned, ClusterRoles roles) {
+        Lab lab = roles.lab();
+        Fault outage = ServiceFaults.etcd(planned, roles, 2);
+        List<String> nodes =
+                planned.chance(0.5) ? List.of(roles.primary()) : lab.plan().nodeNames();
+        return new Fault(
+                outage.target() + ", then " + String.join(", ", nodes),
+                nodes,
                 () -> {
-                    lab.kill(standby);
-                    pause(between);
-                    lab.kill(primary);
+                    StoredTopologies.await(lab);
+                    outage.strike();
+                    nodes.forEach(lab::kill);
+                    nodes.forEach(lab::restart);
+                    Await.until(
+                            "a write through the pool while etcd is down",
+                            RESTART,
+                            Duration.ofMillis(200),
+                            () -> poolAcceptsAWrite(lab));
                 },
-                () -> {
-                    lab.restart(primary);
-                    lab.restart(standby);
-                });
+                outage::undo);
+    }
+
+    private static boolean poolAcceptsAWrite(Lab lab) {
+        Properties timeout = new Properties();
+        timeout.setProperty("socketTimeout", "5");
+        try (Connection connection = lab.pgbouncer().connect(timeout);
+                Statement statement = connection.createStatement()) {
+            return statement.execute("SELECT pg_logical_emit_message(true, 'lab', '')");
+        } catch (SQLException e) {
+            return false;
+        }
     }
 
     private static void pause(Duration duration) {

@@ -24,9 +24,10 @@ final class ServiceFaults {
         Lab lab = roles.lab();
         List<String> members = some(lab.plan().etcdNames(), planned.pick(), count);
         return Fault.of(
-                String.join(", ", members),
-                () -> members.forEach(lab::kill),
-                () -> members.parallelStream().forEach(lab::start));
+                        String.join(", ", members),
+                        () -> members.forEach(lab::kill),
+                        () -> members.parallelStream().forEach(lab::start))
+                .losing("one more etcd member", count == 1);
     }
 
     static Fault kafka(ClusterRoles roles) {
@@ -34,7 +35,8 @@ final class ServiceFaults {
     }
 
     static Fault killCoordinator(PlannedFault planned, ClusterRoles roles) {
-        return kill(roles, FaultTarget.COORDINATOR, List.of(coordinator(planned, roles)));
+        return kill(roles, FaultTarget.COORDINATOR, List.of(coordinator(planned, roles)))
+                .losing("a failover-coordinator", true);
     }
 
     static Fault freezeCoordinator(PlannedFault planned, ClusterRoles roles) {

@@ -41,6 +41,10 @@ public record Violation(Kind kind, String text) {
         NEEDLESS_FAILOVER,
         /** A refusal gave a false reason. */
         UNTRUE_REFUSAL,
+        /**
+         * {@code status} had promised that writes would continue after this loss, but they did not.
+         */
+        OPTIMISTIC_FORECAST,
         /** All faults were removed, but the cluster did not become healthy in time. */
         NOT_HEALED;
 
