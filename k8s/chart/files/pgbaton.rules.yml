@@ -34,7 +34,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Automatic failover would not work if the primary of {{ $labels.cluster }} failed now
-          description: No standby can be promoted, or a standby that might be promoted is not ready. Run "pgbaton status" to see why.
+          description: No standby can be promoted, or a standby that might be promoted is not ready or would have no standby of its own. Run "pgbaton status" to see why.
           runbook_url: '{{ with query "pgbaton_page" }}{{ . | first | label "address" }}/{{ end }}docs/refusals.md#no-successor'
 
       - alert: PgbatonNobodyDecides
