@@ -99,6 +99,10 @@ final class AutoConf {
         settings.put(name, value);
     }
 
+    void remove(String name) {
+        settings.remove(name);
+    }
+
     /** Sets a value from an ordinary Java string, which is written to the file in UTF-8. */
     void setText(String name, String value) {
         set(name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));

@@ -12,6 +12,7 @@ import io.pgbaton.operations.rejoin.StartWithoutEtcd.Result;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import java.util.function.Consumer;
 record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) {
 
     private static final int FACTS_COLUMNS = 7;
+
+    private static final Duration QUERY_LIMIT = Duration.ofSeconds(10);
 
     /**
      * Returns whether the server may start, and reports why or why not.
@@ -93,14 +96,16 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
      */
     static void requireEtcd(DataDirectory directory, String why) {
         AutoConf conf = DataFiles.readAutoConf(directory.data());
+        String before = conf.text();
         conf.getJson(LocalTopology.SETTING, LocalTopology.class)
                 .filter(known -> known.obstacle() == null)
-                .ifPresent(
-                        known -> {
-                            directory.requireStopped();
-                            conf.setJson(LocalTopology.SETTING, known.withObstacle(why));
-                            DataFiles.replaceAutoConf(directory.data(), conf);
-                        });
+                .ifPresent(known -> conf.setJson(LocalTopology.SETTING, known.withObstacle(why)));
+        // An earlier override was given without knowledge of this obstacle.
+        conf.remove(StartOverride.SETTING);
+        if (!conf.text().equals(before)) {
+            directory.requireStopped();
+            DataFiles.replaceAutoConf(directory.data(), conf);
+        }
     }
 
     /** An adoption leaves a setting in postgresql.conf if it already has the right value there. */
@@ -128,27 +133,17 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
                     (name, address) ->
                             threads.execute(
                                     () ->
-                                            binaries.select(
-                                                            ServerFactsQuery.SQL,
-                                                            address.conninfo())
-                                                    .map(
-                                                            row ->
-                                                                    List.of(
-                                                                            row.strip()
-                                                                                    .split(
-                                                                                            "\\|",
-                                                                                            -1)))
-                                                    .filter(
-                                                            columns ->
-                                                                    columns.size() == FACTS_COLUMNS)
+                                            queryFacts(address)
                                                     .ifPresent(
-                                                            columns ->
-                                                                    responses.put(
-                                                                            name,
-                                                                            ServerFactsQuery.parse(
-                                                                                    columns,
-                                                                                    "")))));
+                                                            facts -> responses.put(name, facts))));
         }
         return responses;
+    }
+
+    private Optional<ServerFacts> queryFacts(LocalTopology.Address address) {
+        return binaries.select(ServerFactsQuery.SQL, address.conninfo(), QUERY_LIMIT)
+                .map(row -> List.of(row.strip().split("\\|", -1)))
+                .filter(columns -> columns.size() == FACTS_COLUMNS)
+                .map(columns -> ServerFactsQuery.parse(columns, ""));
     }
 }

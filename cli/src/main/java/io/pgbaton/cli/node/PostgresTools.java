@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -114,22 +116,26 @@ final class PostgresTools {
      * {@code |}, or empty on failure.
      */
     Optional<String> select(String sql, ClusterSpec.Node node, ClusterSpec spec) {
-        return select(sql, connectionWithoutTimeouts(spec, node));
+        return runForOutput(psql(sql, connectionWithoutTimeouts(spec, node)));
     }
 
     /**
      * Runs a query like {@link #select(String, ClusterSpec.Node, ClusterSpec)}, on the server that
-     * a connection string names.
+     * a connection string names. The query fails after the time limit, because TCP timeouts do not
+     * detect a server process that hangs.
      */
-    Optional<String> select(String sql, String conninfo) {
-        return runForOutput(
-                List.of(
-                        program("psql"),
-                        "--no-psqlrc",
-                        "--no-align",
-                        "--tuples-only",
-                        "--command=" + sql,
-                        "--dbname=" + conninfo + TIMEOUTS + " dbname=postgres"));
+    Optional<String> select(String sql, String conninfo, Duration limit) {
+        return runForOutput(psql(sql, conninfo), limit);
+    }
+
+    private List<String> psql(String sql, String conninfo) {
+        return List.of(
+                program("psql"),
+                "--no-psqlrc",
+                "--no-align",
+                "--tuples-only",
+                "--command=" + sql,
+                "--dbname=" + conninfo + TIMEOUTS + " dbname=postgres");
     }
 
     /**
@@ -371,12 +377,24 @@ final class PostgresTools {
 
     /** Runs a program in the C locale and returns its standard output, or empty if it failed. */
     private static Optional<String> runForOutput(List<String> words) {
+        return runForOutput(words, null);
+    }
+
+    /**
+     * Runs a program like {@link #runForOutput(List)}, and kills it after the time limit, if there
+     * is one.
+     */
+    private static Optional<String> runForOutput(List<String> words, @Nullable Duration limit) {
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("LC_ALL", "C");
         try {
             Process process = builder.start();
             process.getOutputStream().close();
+            if (limit != null) {
+                CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+                        .execute(process.toHandle()::destroyForcibly);
+            }
             String said =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return process.waitFor() == 0 ? Optional.of(said) : Optional.empty();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,34 @@ class EtcdOutageTest {
         // Then
         assertThat(mayStart(directory, Duration.ZERO)).isFalse();
         assertThat(told.getLast()).contains("because a restore is in progress");
+    }
+
+    @Test
+    void shouldNotApplyAnOverrideToARestoreThatBeginsLater() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("192.0.2.1");
+        allowStart(directory);
+
+        // When
+        EtcdOutage.requireEtcd(directory, "a restore is in progress");
+
+        // Then
+        assertThat(mayStart(directory, Duration.ZERO)).isFalse();
+    }
+
+    @Test
+    void shouldGiveUpOnANodeThatNeverAnswersTheQuery() throws IOException {
+        // Given
+        Path psql =
+                Files.writeString(folder.resolve("psql"), "#!/bin/sh\nexec tail -f /dev/null\n");
+        assertThat(psql.toFile().setExecutable(true)).isTrue();
+
+        // When
+        Optional<String> answer =
+                new PostgresTools(folder).select("SELECT 1", "", Duration.ofMillis(1));
+
+        // Then
+        assertThat(answer).isEmpty();
     }
 
     @Test
