@@ -99,9 +99,11 @@ class HeldStandbyIT {
 
         // Then
         assertThat(lab.pid(HELD)).isEqualTo(pid);
+        // The old primary may still have an alert from the time of its rewind.
         assertThat(LabAdoption.cli(lab, "status"))
                 .contains("replaying with delay")
-                .doesNotContain("standby-missing", "restart-needed");
+                .doesNotContainPattern("standby-missing.*" + HELD)
+                .doesNotContain("restart-needed");
         assertKeptAndCatchesUp("in_a_row");
         lab.nodes().forEach(node -> set(node.name(), "wal_keep_size", "256MB"));
         awaitTrue(
