@@ -116,6 +116,7 @@ case_upkeep() {
 case_patroni() {
     local engine='{"pgbaton_engine": "patroni"}'
     make_cluster --extra-vars "$engine"
+    [[ $(sql 'show max_slot_wal_keep_size') != -1 ]] || fail "Patroni does not limit the WAL that a replication slot retains"
     begin_load 6432
     step "upgrading the packages while clients write"
     pgbaton hosts newer

@@ -7,6 +7,11 @@
     tasks_from: install
     public: true
 
+- name: Read the size of the disk
+  ansible.builtin.include_role:
+    name: pgbaton.cluster.postgres
+    tasks_from: disk
+
 - name: Install Patroni
   ansible.builtin.apt:
     name: [patroni, python3-etcd]

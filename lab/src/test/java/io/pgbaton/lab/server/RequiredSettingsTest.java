@@ -39,6 +39,25 @@ class RequiredSettingsTest {
     }
 
     @Test
+    void shouldBeAppliedToPatroniUnlessOnlyPgbatonsFailoverNeedsThem() throws IOException {
+        // Given
+        String file = read("ansible/roles/patroni/templates/patroni.yml.j2");
+        String shared = file.substring(file.indexOf("parameters:"), file.indexOf("initdb:"));
+        Map<String, String> installed =
+                settings(shared.replace("\"", "").replaceAll("(?m)^ +(\\w+): ", "$1 = "));
+
+        // Then
+        assertThat(settings(read(LIST)).keySet())
+                .filteredOn(name -> !installed.containsKey(name))
+                .containsExactlyInAnyOrder(
+                        "wal_receiver_timeout", "shared_preload_libraries", "reserved_connections");
+        assertThat(fixed())
+                .allSatisfy(
+                        (name, value) ->
+                                assertThat(installed.getOrDefault(name, value)).isEqualTo(value));
+    }
+
+    @Test
     void shouldBeUsedByTheLab() throws IOException {
         assertThat(
                         settings(
