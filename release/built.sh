@@ -2,8 +2,6 @@
 # shellcheck shell=bash
 
 services=(health-monitor failover-coordinator pool-configurator gateway backup-scheduler)
-# The packages do not contain the operator.
-image_services=("${services[@]}" operator)
 
 # lay_out_services DIRECTORY SERVICE...: copies each service into its own subdirectory, as a native executable, or as jars if those are newer.
 lay_out_services() {

@@ -49,8 +49,8 @@ native_sources() {
     local service file option
     say "dist: generating the inputs of the native build"
     ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
-        -pl "$(IFS=, && echo "${image_services[*]}")" -am package
-    for service in "${image_services[@]}"; do
+        -pl "$(IFS=, && echo "${services[*]}")" -am package
+    for service in "${services[@]}"; do
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
             [[ -s $file ]] || die "Quarkus did not write $file." "If Quarkus was upgraded, update native_sources in release/dist.sh."
         done
@@ -65,7 +65,7 @@ native_sources() {
 # to newer glibc symbols, and packages.sh rejects files that need a newer glibc than RHEL 9 has.
 native_executables() {
     local service sources executable
-    for service in "${image_services[@]}"; do
+    for service in "${services[@]}"; do
         say "dist: building the native executable of $service"
         sources=$here/$service/target/native-sources
         # shellcheck disable=SC2016 # expands in the container
