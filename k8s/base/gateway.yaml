@@ -5,7 +5,7 @@ metadata:
 spec:
   selector: { app.kubernetes.io/name: gateway }
   ports:
-    - { name: http, port: 8080, targetPort: http }
+    - { name: http, port: 8080, targetPort: http, appProtocol: https }
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -158,6 +158,9 @@ spec:
         - name: pgbackrest
           image: pgbaton/postgres:0.6.0
           command: [tini, --, pgbaton-reload, /run/secrets/tls, /etc/pgbackrest, --, pgbackrest, server]
+          env:
+            # With the address *, pgBackRest listens only on IPv4.
+            - { name: PGBACKREST_TLS_SERVER_ADDRESS, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
           ports:
             - { name: backups, containerPort: 8432 }
           resources:

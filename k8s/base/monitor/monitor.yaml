@@ -5,7 +5,7 @@ metadata:
 spec:
   selector: { app.kubernetes.io/name: health-monitor }
   ports:
-    - { name: http, port: 8081 }
+    - { name: http, port: 8081, appProtocol: https }
 ---
 apiVersion: apps/v1
 kind: Deployment
