@@ -3,9 +3,15 @@ images:
   prefix: pgbaton
   # Default: the chart's appVersion.
   tag: ""
-  pullPolicy: IfNotPresent
+  # The pods run only on hosts with this kubernetes.io/arch. Set it to "" for images that support all of your hosts.
+  architecture: amd64
+  # Default: Never with the prefix pgbaton, whose images are loaded on the hosts, and otherwise IfNotPresent.
+  pullPolicy: ""
   # The names of Secrets with registry credentials. They must also exist in each cluster's namespace.
   pullSecrets: []
+
+# The namespaces that may have BatonClusters. They must exist. Default: all, which lets the operator read every Secret and run pods anywhere.
+namespaces: []
 
 # These three apply to the control plane's pods. A BatonCluster has its own nodeSelector and tolerations.
 nodeSelector: {}
@@ -58,6 +64,14 @@ kafka:
   resources:
     requests: { cpu: 50m, memory: 384Mi }
     limits: { memory: 768Mi }
+
+networkPolicies:
+  # Restricts incoming connections to the control plane and to each cluster. A cluster admits clients from its own namespace.
+  enabled: false
+  # Who may reach the gateway, and the metrics, as entries of a NetworkPolicy's "from". For example:
+  # [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } } }]
+  gatewayFrom: []
+  metricsFrom: []
 
 # These need the Prometheus Operator.
 monitoring:

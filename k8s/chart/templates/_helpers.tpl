@@ -1,5 +1,8 @@
 {{- define "pgbaton.tag" }}{{ .Values.images.tag | default .Chart.AppVersion }}{{ end }}
 
+{{/* The default prefix is that of locally built images. Pulling them would run whatever has that name on Docker Hub. */}}
+{{- define "pgbaton.pullPolicy" }}{{ .Values.images.pullPolicy | default (eq .Values.images.prefix "pgbaton" | ternary "Never" "IfNotPresent") }}{{ end }}
+
 {{- define "pgbaton.etcdEndpoints" }}
 {{- range $number := until (int .Values.etcd.members) }}{{ if $number }},{{ end }}https://etcd-{{ $number }}.etcd.{{ $.Release.Namespace }}.svc:2379{{ end }}
 {{- end }}
@@ -33,7 +36,9 @@ topologySpreadConstraints:
     labelSelector:
       matchLabels: { app.kubernetes.io/name: {{ last $ }} }
 {{- end }}
-{{- with $values.nodeSelector }}
+{{- $selector := $values.nodeSelector | default dict | deepCopy }}
+{{- with $values.images.architecture }}{{ $_ := merge $selector (dict "kubernetes.io/arch" .) }}{{ end }}
+{{- with $selector }}
 nodeSelector: {{ toJson . }}
 {{- end }}
 {{- with $values.tolerations }}
@@ -54,7 +59,7 @@ imagePullSecrets:
 {{- define "pgbaton.container" }}
 {{- $root := first . -}}
 image: {{ printf "%s/%s:%s" $root.Values.images.prefix (last .) (include "pgbaton.tag" $root) | quote }}
-imagePullPolicy: {{ $root.Values.images.pullPolicy }}
+imagePullPolicy: {{ include "pgbaton.pullPolicy" $root }}
 securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
 {{- end }}
 

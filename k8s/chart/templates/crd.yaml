@@ -101,7 +101,7 @@ spec:
                       minimum: 0
                       default: 100m
                     memory:
-                      description: The memory request and limit, at least 512Mi. Set shared_buffers in parameters to match.
+                      description: The memory request and limit, at least 512Mi. shared_buffers is a quarter of it, unless parameters sets it.
                       type: string
                       pattern: ^[1-9][0-9]{0,8}(Mi|Gi|Ti|M|G|T)$
                       maxLength: 11
@@ -240,7 +240,7 @@ spec:
                 clusterName: { type: string, description: The cluster's name for the pgbaton command and the API. }
                 readyNodes: { type: string }
                 primary: { type: string }
-                failover: { type: string, description: "Whether a standby would replace a failed primary: possible, refused or unknown." }
+                failover: { type: string, description: "Whether a standby would replace a failed primary: possible, limited (not if its host or zone fails), refused or unknown." }
                 lastBackup: { type: string, description: "When the last successful backup ended, or none or unknown." }
                 summary: { type: string }
                 conditions:

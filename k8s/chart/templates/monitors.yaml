@@ -8,7 +8,7 @@ metadata:
 spec:
   selector: { app.kubernetes.io/name: health-monitor, pgbaton.io/vantage: {{ $vantage }} }
   ports:
-    - { name: http, port: 8081 }
+    - { name: http, port: 8081, appProtocol: https }
 ---
 apiVersion: apps/v1
 kind: Deployment

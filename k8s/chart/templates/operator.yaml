@@ -1,38 +1,3 @@
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: operator
-  namespace: {{ .Release.Namespace }}
----
-# The name does not contain the release's, so Helm refuses a second installation: two control planes must never manage one cluster.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata:
-  name: pgbaton-operator
-rules:
-  - { apiGroups: [pgbaton.io], resources: [batonclusters], verbs: [get, list, watch, patch, update] }
-  - { apiGroups: [pgbaton.io], resources: [batonclusters/status, batonclusters/finalizers], verbs: [get, patch, update] }
-  - { apiGroups: [""], resources: [secrets], verbs: [get, create, update] }
-  - { apiGroups: [""], resources: [configmaps], verbs: [get, create, patch] }
-  - { apiGroups: [""], resources: [services], verbs: [get, list, create, patch, delete] }
-  - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete] }
-  - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, patch] }
-  - { apiGroups: [""], resources: [nodes], verbs: [get] }
-  - { apiGroups: [""], resources: [events], verbs: [create] }
-  - { apiGroups: [apps], resources: [statefulsets], verbs: [get, create, patch] }
-  - { apiGroups: [apps], resources: [deployments], verbs: [get, create, patch, delete] }
-  - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch] }
-  - { apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [get, create, patch] }
-  - { apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [pgbaton-coordinator], verbs: [bind] }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata:
-  name: pgbaton-operator
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: pgbaton-operator }
-subjects:
-  - { kind: ServiceAccount, name: operator, namespace: {{ .Release.Namespace }} }
----
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -62,7 +27,14 @@ spec:
             - { name: PGBATON_ETCD_ENDPOINTS, value: {{ include "pgbaton.etcdEndpoints" . | quote }} }
             - { name: PGBATON_IMAGE_PREFIX, value: {{ quote .Values.images.prefix }} }
             - { name: PGBATON_IMAGE_TAG, value: {{ include "pgbaton.tag" . | quote }} }
-            - { name: PGBATON_IMAGE_PULL_POLICY, value: {{ .Values.images.pullPolicy }} }
+            - { name: PGBATON_IMAGE_PULL_POLICY, value: {{ include "pgbaton.pullPolicy" . }} }
+            {{- with .Values.images.architecture }}
+            - { name: PGBATON_IMAGE_ARCHITECTURE, value: {{ quote . }} }
+            {{- end }}
+            {{- with .Values.namespaces }}
+            - { name: PGBATON_NAMESPACES, value: {{ join "," . | quote }} }
+            {{- end }}
+            - { name: PGBATON_NETWORK_POLICIES, value: {{ (.Values.networkPolicies).enabled | default false | quote }} }
             {{- with .Values.images.pullSecrets }}
             - { name: PGBATON_IMAGE_PULL_SECRETS, value: {{ join "," . | quote }} }
             {{- end }}

@@ -1,9 +1,6 @@
 package io.pgbaton.operator;
 
-import io.fabric8.kubernetes.api.model.EventBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -13,7 +10,6 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.pgbaton.cluster.store.StoreUnavailable;
-import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.cluster.ControlPlane;
 import io.pgbaton.operator.cluster.ManagedCluster;
 import io.pgbaton.operator.cluster.Teardown;
@@ -25,11 +21,9 @@ import io.pgbaton.operator.status.StatusEvents;
 import io.pgbaton.operator.status.StatusReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
@@ -65,6 +59,8 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
                                 watched ->
                                         List.of(
                                                 watched,
+                                                plane.hosts().version(),
+                                                plane.authority().version(),
                                                 resource.getMetadata().getResourceVersion()));
         if (cluster.quietPeriod().lasts(versions, now)) {
             return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
@@ -78,7 +74,15 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
             return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
         }
         StatusEvents.between(resource.getStatus(), status)
-                .forEach(notice -> publish(context.getClient(), resource, notice, now));
+                .forEach(
+                        notice ->
+                                plane.objects()
+                                        .report(
+                                                resource,
+                                                notice.warning(),
+                                                notice.reason(),
+                                                notice.message(),
+                                                now));
         // The patch has nothing but the status, so the operator never owns a field of the spec.
         BatonCluster patch = new BatonCluster();
         patch.setMetadata(
@@ -117,43 +121,6 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
                     resource.getMetadata().getName(),
                     e.getMessage());
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(POLL);
-        }
-    }
-
-    private static void publish(
-            KubernetesClient client,
-            BatonCluster resource,
-            StatusEvents.Notice notice,
-            Instant now) {
-        ObjectMeta metadata = resource.getMetadata();
-        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-        try {
-            client.resource(
-                            new EventBuilder()
-                                    .withNewMetadata()
-                                    .withNamespace(metadata.getNamespace())
-                                    .withName(metadata.getName() + "." + UUID.randomUUID())
-                                    .endMetadata()
-                                    .withNewInvolvedObject()
-                                    .withApiVersion(resource.getApiVersion())
-                                    .withKind(resource.getKind())
-                                    .withNamespace(metadata.getNamespace())
-                                    .withName(metadata.getName())
-                                    .withUid(metadata.getUid())
-                                    .endInvolvedObject()
-                                    .withType(notice.warning() ? "Warning" : "Normal")
-                                    .withReason(notice.reason())
-                                    .withMessage(notice.message())
-                                    .withFirstTimestamp(time)
-                                    .withLastTimestamp(time)
-                                    .withCount(1)
-                                    .withNewSource("pgbaton-operator", null)
-                                    .build())
-                    .create();
-        } catch (KubernetesClientException e) {
-            LOG.warnf(
-                    "cannot create an event namespace=%s name=%s cause=%s",
-                    metadata.getNamespace(), metadata.getName(), KubernetesObjects.message(e));
         }
     }
 }

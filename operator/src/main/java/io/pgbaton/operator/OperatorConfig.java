@@ -13,11 +13,18 @@ public interface OperatorConfig {
     @WithDefault("pgbaton-system")
     String namespace();
 
+    /** Returns the namespaces that may have clusters, if they are restricted. */
+    Optional<List<String>> namespaces();
+
     Etcd etcd();
 
     Image image();
 
-    /** The connection to etcd. The operator issues its own client certificate. */
+    /** Returns whether each cluster gets a NetworkPolicy. */
+    @WithDefault("false")
+    boolean networkPolicies();
+
+    /** The connection to etcd. */
     interface Etcd {
 
         /** Returns the URL of each member. The clusters' pods use these too. */
@@ -33,6 +40,9 @@ public interface OperatorConfig {
 
         @WithDefault("${quarkus.application.version}")
         String tag();
+
+        /** Returns the value of the label kubernetes.io/arch that the pods select, if any. */
+        Optional<String> architecture();
 
         @WithDefault("IfNotPresent")
         String pullPolicy();

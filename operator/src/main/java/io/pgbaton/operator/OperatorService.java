@@ -6,12 +6,15 @@ import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operator.adapter.ClusterChanges;
 import io.pgbaton.operator.adapter.EtcdUsers;
+import io.pgbaton.operator.adapter.HostWatch;
 import io.pgbaton.operator.adapter.KubernetesObjects;
+import io.pgbaton.operator.authority.AuthorityKeeper;
+import io.pgbaton.operator.authority.ControlPlaneCertificates;
 import io.pgbaton.operator.cluster.ControlPlane;
+import io.pgbaton.operator.cluster.ControlPlaneSpread;
 import io.pgbaton.operator.cluster.SystemSecrets;
 import io.pgbaton.operator.objects.Installation;
 import io.pgbaton.operator.objects.Names;
-import io.pgbaton.operator.pki.Authority;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -39,13 +42,19 @@ public class OperatorService {
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
+    /**
+     * The interval at which the watched pods are checked for shared hosts. This sends no request.
+     */
+    private static final Duration PLACEMENT = Duration.ofSeconds(5);
+
     private final Installation installation;
     private final KubernetesObjects objects;
     private final Instance<Operator> controller;
     private final OwnCredentials credentials = new OwnCredentials();
-    private volatile @Nullable Authority authority;
+    private final AuthorityKeeper authority;
     private volatile @Nullable ControlPlane plane;
     private volatile @Nullable Thread thread;
+    private @Nullable ControlPlaneSpread spread;
     private boolean controllerStarted;
 
     OperatorService(OperatorConfig config, KubernetesClient client, Instance<Operator> controller) {
@@ -53,12 +62,16 @@ public class OperatorService {
         this.installation =
                 new Installation(
                         config.namespace(),
+                        config.namespaces().orElse(List.of()),
                         image.prefix(),
                         image.tag(),
+                        image.architecture().orElse(""),
                         image.pullPolicy(),
                         image.pullSecrets().orElse(List.of()),
-                        config.etcd().endpoints());
+                        config.etcd().endpoints(),
+                        config.networkPolicies());
         this.objects = new KubernetesObjects(client);
+        this.authority = new AuthorityKeeper(objects, installation);
         this.controller = controller;
     }
 
@@ -68,7 +81,12 @@ public class OperatorService {
 
     void stop(@Observes ShutdownEvent event) {
         Optional.ofNullable(thread).ifPresent(Thread::interrupt);
-        Optional.ofNullable(plane).ifPresent(started -> started.changes().close());
+        Optional.ofNullable(plane)
+                .ifPresent(
+                        started -> {
+                            started.changes().close();
+                            started.hosts().close();
+                        });
     }
 
     /** Returns the control plane, which exists before the controller starts. */
@@ -78,11 +96,16 @@ public class OperatorService {
 
     private void run() {
         String lastFailure = "";
+        long due = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
             try {
-                maintain();
+                if (!authority.isSettled() || System.nanoTime() - due >= 0) {
+                    maintain();
+                    due = System.nanoTime() + INTERVAL.toNanos();
+                }
+                Objects.requireNonNull(spread).advance();
                 lastFailure = "";
-                LockSupport.parkNanos(INTERVAL.toNanos());
+                LockSupport.parkNanos(PLACEMENT.toNanos());
             } catch (RuntimeException e) {
                 if (!e.toString().equals(lastFailure)) {
                     LOG.warnf("the control plane is not ready, retrying cause=%s", e.toString());
@@ -95,10 +118,10 @@ public class OperatorService {
 
     private void maintain() {
         Instant now = Instant.now();
-        SystemSecrets secrets = new SystemSecrets(objects, installation.namespace());
-        Authority current = secrets.ensureCertificates(now);
-        authority = current;
-        credentials.update(current, secrets.token(), now);
+        authority.maintain(now);
+        credentials.update(
+                new ControlPlaneCertificates(objects, installation).etcdAdministrator(now),
+                new SystemSecrets(objects, installation).token(now));
         if (plane == null) {
             EtcdStore store = EtcdStore.connect(installation.etcd(), credentials.etcd());
             MonitorClient monitors = new MonitorClient(credentials.http());
@@ -110,8 +133,10 @@ public class OperatorService {
                             new EtcdUsers(store.accounts()),
                             monitors,
                             new ClusterChanges(store, objects.client(), Names.CLUSTER_LABEL),
-                            () -> Objects.requireNonNull(authority),
+                            new HostWatch(objects.client(), installation.namespace()),
+                            authority,
                             Clock.systemUTC());
+            spread = new ControlPlaneSpread(plane);
         }
         // The controller starts even if etcd is down, so that the resources' status says so.
         if (!controllerStarted) {

@@ -3,28 +3,20 @@ package io.pgbaton.operator;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.tls.TlsFiles;
-import io.pgbaton.operator.adapter.EtcdUsers;
 import io.pgbaton.operator.pki.Authority;
-import io.pgbaton.operator.pki.Subject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 
-/**
- * The files with which the operator connects to etcd and the health-monitors. Its certificate is
- * not stored in any Secret.
- */
+/** The files with which the operator connects to etcd and the health-monitors. */
 final class OwnCredentials {
 
     private static final String TOKEN = "token";
 
     private final Path directory;
-    private Map<String, String> certificate = Map.of();
 
     OwnCredentials() {
         try {
@@ -34,13 +26,8 @@ final class OwnCredentials {
         }
     }
 
-    /** Writes the files, and renews the certificate if necessary. */
-    void update(Authority authority, String token, Instant now) {
-        certificate =
-                authority.issue(
-                        new Subject(EtcdUsers.OPERATOR, List.of(Subject.ETCD_CLIENT)),
-                        certificate,
-                        now);
+    /** Writes the files that have changed. */
+    void update(Map<String, String> certificate, String token) {
         certificate.forEach(this::write);
         write(TOKEN, token);
     }

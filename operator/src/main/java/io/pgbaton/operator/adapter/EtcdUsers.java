@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /** Defines who may access which keys in etcd (docs/decisions/0136). */
 public record EtcdUsers(EtcdAccounts accounts) {
 
-    /** The operator's user. */
-    public static final String OPERATOR = "root";
-
-    /** The user of the etcd members, which add a member again after it has lost its volume. */
+    /**
+     * The user of the operator, and of the etcd members, which add a member again after it has lost
+     * its volume.
+     */
     public static final String MEMBERS = "pgbaton-etcd";
 
     /** The user of the shared services. */

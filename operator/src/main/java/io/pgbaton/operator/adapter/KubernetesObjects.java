@@ -1,10 +1,13 @@
 package io.pgbaton.operator.adapter;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -12,11 +15,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.pgbaton.operator.objects.Digest;
 import io.pgbaton.operator.objects.SecretData;
 import io.pgbaton.operator.resource.NotAccepted;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * created.
  */
 public record KubernetesObjects(KubernetesClient client) {
+
+    private static final Logger LOG = Logger.getLogger(KubernetesObjects.class);
 
     /** The annotation with the hash of what the operator applied last. */
     private static final String APPLIED = "pgbaton.io/applied";
@@ -90,13 +99,15 @@ public record KubernetesObjects(KubernetesClient client) {
                 || !existing.get()
                         .getMetadata()
                         .getOwnerReferences()
-                        .equals(metadata.getOwnerReferences())) {
+                        .equals(metadata.getOwnerReferences())
+                || !hasAnnotations(existing.get(), metadata.getAnnotations())) {
             client.resource(
                             existing.get()
                                     .edit()
                                     .withData(wanted.getData())
                                     .editMetadata()
                                     .withOwnerReferences(metadata.getOwnerReferences())
+                                    .addToAnnotations(metadata.getAnnotations())
                                     .endMetadata()
                                     .build())
                     .update();
@@ -127,8 +138,49 @@ public record KubernetesObjects(KubernetesClient client) {
                 Map.of("metadata", Map.of("annotations", Collections.singletonMap(name, value))));
     }
 
+    /** Adds the annotations, unless the object has them. */
+    public void ensureAnnotations(HasMetadata object, Map<String, String> annotations) {
+        if (!hasAnnotations(object, annotations)) {
+            patch(object, Map.of("metadata", Map.of("annotations", annotations)));
+        }
+    }
+
+    private static boolean hasAnnotations(HasMetadata object, Map<String, String> annotations) {
+        return object.getMetadata().getAnnotations().entrySet().containsAll(annotations.entrySet());
+    }
+
+    /** Deletes the existing object of that kind and name, if it has the same owner. */
+    public void deleteOwn(HasMetadata unwanted) {
+        HasMetadata found = client.resource(unwanted).get();
+        if (found != null
+                && found.getMetadata()
+                        .getOwnerReferences()
+                        .equals(unwanted.getMetadata().getOwnerReferences())) {
+            client.resource(found).delete();
+        }
+    }
+
     public List<Pod> pods(String namespace, Map<String, String> labels) {
         return client.pods().inNamespace(namespace).withLabels(labels).list().getItems();
+    }
+
+    /** Evicts a pod, and returns false if its disruption budget does not allow that now. */
+    public boolean evict(Pod pod) {
+        ObjectMeta metadata = pod.getMetadata();
+        return client.pods()
+                .resource(pod)
+                .evict(
+                        new EvictionBuilder()
+                                .withNewMetadata()
+                                .withNamespace(metadata.getNamespace())
+                                .withName(metadata.getName())
+                                .endMetadata()
+                                // A StatefulSet gives the next pod the same name.
+                                .withDeleteOptions(
+                                        new DeleteOptionsBuilder()
+                                                .withNewPreconditions(null, metadata.getUid())
+                                                .build())
+                                .build());
     }
 
     /** Applies a JSON merge patch. */
@@ -137,6 +189,41 @@ public record KubernetesObjects(KubernetesClient client) {
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         new ObjectMapper().valueToTree(changes).toString());
+    }
+
+    /** Creates a Kubernetes event about an object. A failure is only logged. */
+    public void report(
+            HasMetadata object, boolean warning, String reason, String message, Instant now) {
+        ObjectMeta metadata = object.getMetadata();
+        String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        try {
+            client.resource(
+                            new EventBuilder()
+                                    .withNewMetadata()
+                                    .withNamespace(metadata.getNamespace())
+                                    .withName(metadata.getName() + "." + UUID.randomUUID())
+                                    .endMetadata()
+                                    .withNewInvolvedObject()
+                                    .withApiVersion(object.getApiVersion())
+                                    .withKind(object.getKind())
+                                    .withNamespace(metadata.getNamespace())
+                                    .withName(metadata.getName())
+                                    .withUid(metadata.getUid())
+                                    .endInvolvedObject()
+                                    .withType(warning ? "Warning" : "Normal")
+                                    .withReason(reason)
+                                    .withMessage(message)
+                                    .withFirstTimestamp(time)
+                                    .withLastTimestamp(time)
+                                    .withCount(1)
+                                    .withNewSource("pgbaton-operator", null)
+                                    .build())
+                    .create();
+        } catch (KubernetesClientException e) {
+            LOG.warnf(
+                    "cannot create an event namespace=%s name=%s cause=%s",
+                    metadata.getNamespace(), metadata.getName(), message(e));
+        }
     }
 
     /** Returns the API server's explanation of a failed request. */

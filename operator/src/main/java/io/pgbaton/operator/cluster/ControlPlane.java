@@ -4,17 +4,13 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operator.adapter.ClusterChanges;
 import io.pgbaton.operator.adapter.EtcdUsers;
+import io.pgbaton.operator.adapter.HostWatch;
 import io.pgbaton.operator.adapter.KubernetesObjects;
+import io.pgbaton.operator.authority.AuthorityKeeper;
 import io.pgbaton.operator.objects.Installation;
-import io.pgbaton.operator.pki.Authority;
 import java.time.InstantSource;
-import java.util.function.Supplier;
 
-/**
- * The connections and settings that all clusters share.
- *
- * @param authority returns the current certificate authority
- */
+/** The connections and settings that all clusters share. */
 public record ControlPlane(
         Installation installation,
         KubernetesObjects objects,
@@ -22,5 +18,6 @@ public record ControlPlane(
         EtcdUsers users,
         MonitorClient monitors,
         ClusterChanges changes,
-        Supplier<Authority> authority,
+        HostWatch hosts,
+        AuthorityKeeper authority,
         InstantSource clock) {}

@@ -30,10 +30,9 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
      */
     static Declaration of(ControlPlane plane, Blueprint blueprint) {
         try {
-            return new Declaration(
-                    plane,
-                    blueprint,
-                    ClusterFile.read(ClusterFileText.of(blueprint), "the resource"));
+            ClusterFile file = ClusterFile.read(ClusterFileText.of(blueprint), "the resource");
+            UnsafeEdits.requireUsableParameters(file.spec(), blueprint.spec().resources().memory());
+            return new Declaration(plane, blueprint, file);
         } catch (InvalidSpec e) {
             // The line numbers refer to the generated file, which the user does not see.
             throw new NotAccepted(
@@ -45,12 +44,13 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
     }
 
     /**
-     * Returns whether etcd records a primary for the cluster, or for a deleted resource whose
-     * volumes it continues with.
+     * Returns whether the cluster has had a primary, according to its volumes or to etcd. The
+     * record of a deleted resource counts only while one of its volumes exists.
      */
     boolean hasData(Volumes volumes) {
         String cluster = file.spec().name();
-        return plane.store().get(Key.topology(cluster)).isPresent()
+        return volumes.haveData()
+                || plane.store().get(Key.topology(cluster)).isPresent()
                 || (volumes.exist()
                         && new ClusterSuspension(plane.store(), cluster)
                                 .find()
@@ -155,12 +155,17 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
         UnsafeEdits.requireNewVolumes(before, file.spec(), volumes);
         Topology topology = keys.value(Key.topology(keys.cluster()));
         ParameterReport report = keys.value(Key.parameters(keys.cluster()));
-        if (topology != null && report != null && report.declared().equals(before.parameters())) {
-            report.nodes().stream()
-                    .filter(node -> node.node().equals(topology.primary()))
-                    .forEach(
-                            primary ->
-                                    UnsafeEdits.requireNoLowerLimit(before, file.spec(), primary));
+        if (topology != null) {
+            UnsafeEdits.requireNothingLowered(
+                    before,
+                    file.spec(),
+                    Optional.ofNullable(report)
+                            .filter(known -> known.declared().equals(before.parameters()))
+                            .stream()
+                            .flatMap(known -> known.nodes().stream())
+                            .filter(node -> node.node().equals(topology.primary()))
+                            .findAny()
+                            .orElse(null));
         }
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.audit.OperationResult;
@@ -47,9 +48,10 @@ public final class ManagedCluster {
     private static final String UPDATING = "Updating";
 
     private final ControlPlane plane;
-    private final RequestPacing requests = new RequestPacing();
+    private RequestPacing requests = new RequestPacing();
     private final QuietPeriod quiet = new QuietPeriod();
     private final PodMetadata metadata;
+    private final NodePlacement placement;
     private MountedFiles.@Nullable Stored files;
     private @Nullable Applied applied;
     private @Nullable String lastRequest;
@@ -59,6 +61,7 @@ public final class ManagedCluster {
     public ManagedCluster(ControlPlane plane) {
         this.plane = plane;
         this.metadata = new PodMetadata(plane.objects());
+        this.placement = new NodePlacement(plane);
     }
 
     public QuietPeriod quietPeriod() {
@@ -67,6 +70,17 @@ public final class ManagedCluster {
 
     public Observation reconcile(BatonCluster resource) {
         Names names = Names.of(resource);
+        if (!plane.installation().manages(names.namespace())) {
+            String why =
+                    "the operator has no permissions in this namespace; add "
+                            + names.namespace()
+                            + " to the chart's value namespaces";
+            return Observation.unknown(
+                    Finding.no("NamespaceNotAllowed", why),
+                    PodGroup.NONE,
+                    PodGroup.NONE,
+                    Finding.unknown("NamespaceNotAllowed", why));
+        }
         Finding accepted = apply(resource);
         List<Pod> pods =
                 plane.objects()
@@ -78,7 +92,7 @@ public final class ManagedCluster {
                         "NotDeclared",
                         "The cluster is not declared in etcd; see the condition Accepted.");
         try {
-            metadata.labelZones(pods);
+            plane.hosts().placement().ifPresent(hosts -> metadata.labelZones(pods, hosts));
             if (DeclaredFile.of(plane.store(), names.cluster()).current().isPresent()) {
                 ClusterStatus status =
                         new StatusReader(
@@ -88,7 +102,12 @@ public final class ManagedCluster {
                                         plane.clock().instant())
                                 .read(plane.store(), names.cluster());
                 Optional<MountedFiles.Stored> stored = Optional.ofNullable(files);
-                boolean adopted = status.topology() != null;
+                Optional<Topology> topology = Optional.ofNullable(status.topology());
+                boolean adopted = topology.isPresent();
+                if (adopted && stored.filter(current -> !current.hasData()).isPresent()) {
+                    // From now on no node may create a database.
+                    applied = null;
+                }
                 stored.ifPresent(
                         current -> metadata.refreshFiles(pods, current.version(), adopted));
                 BackupStatus backups =
@@ -100,15 +119,26 @@ public final class ManagedCluster {
                 PodResults results =
                         new PodResults(
                                 pods, nodes, PodReport.readAll(plane.store(), names.cluster()));
+                String misplaced =
+                        topology.flatMap(known -> placement.misplaced(known, pods)).orElse(null);
                 return new Observation(
                         accepted,
                         nodes,
                         pools,
                         status,
                         unavailable,
-                        advance(resource, Rollout.of(status, results, pools, resource), pods),
-                        results.condition(
-                                adopted, stored.map(MountedFiles.Stored::version).orElse(null)),
+                        advance(
+                                resource,
+                                Rollout.of(status, results, pools, resource, misplaced),
+                                pods),
+                        topology.flatMap(known -> lostVolume(names, known, nodes))
+                                .orElseGet(
+                                        () ->
+                                                results.condition(
+                                                        adopted,
+                                                        stored.map(MountedFiles.Stored::version)
+                                                                .orElse(null))),
+                        topology.flatMap(known -> placement.weakness(known, pods)).orElse(null),
                         backups);
             }
         } catch (StoreUnavailable e) {
@@ -144,12 +174,31 @@ public final class ManagedCluster {
         return last.result();
     }
 
-    private static String version(BatonCluster resource) {
+    /**
+     * A claim that is younger than the primary's term cannot have its data, unless it was restored.
+     */
+    private Optional<Finding> lostVolume(Names names, Topology topology, PodGroup nodes) {
+        String primary = topology.primary();
+        return nodes.names(PodGroup.Member::ready).contains(primary)
+                        || !Volumes.isNewerThan(plane.objects(), names, primary, topology.since())
+                ? Optional.empty()
+                : Optional.of(
+                        Finding.no(
+                                "VolumeLost",
+                                "The primary %s has a new volume, and does not start with an empty database. If no standby takes over, see docs/kubernetes-secrets.md#lost-volumes."
+                                        .formatted(primary)));
+    }
+
+    private String version(BatonCluster resource) {
         return resource.getMetadata().getGeneration()
                 + "/"
                 + resource.restartMark()
                 + "/"
-                + resource.recoveryRequested();
+                + resource.recoveryRequested()
+                + "/"
+                + resource.newPasswordsRequested()
+                + "/"
+                + plane.authority().version();
     }
 
     private PodGroup group(Names names, String name, List<Pod> pods) {
@@ -171,8 +220,15 @@ public final class ManagedCluster {
     /** Takes the next step of the rollout, and returns the condition Progressing. */
     private Finding advance(BatonCluster resource, Rollout rollout, List<Pod> pods) {
         Rollout.Step step = rollout.next();
+        if (step instanceof Rollout.Step.Done) {
+            // The same move after the next drain is not a repeated attempt.
+            requests = new RequestPacing();
+        }
         return switch (step) {
-            case Rollout.Step.Done _ -> Finding.no("UpToDate", "No change is in progress.");
+            case Rollout.Step.Done _ ->
+                    plane.authority()
+                            .progress()
+                            .orElse(Finding.no("UpToDate", "No change is in progress."));
             case Rollout.Step.Wait(String why) ->
                     Finding.yes(
                             rollout.primary() == null ? "Creating" : UPDATING,
@@ -195,6 +251,14 @@ public final class ManagedCluster {
                                             ? "the nodes to apply changed parameters"
                                             : node),
                             reason -> new OperationRequest.Restart(reason, false, node, null));
+            case Rollout.Step.Move(String node) ->
+                    request(
+                            resource,
+                            step,
+                            "Restarting "
+                                    + node
+                                    + " to move it away from another node's host or zone",
+                            reason -> new OperationRequest.Restart(reason, false, node, null));
             case Rollout.Step.SwitchOver(String to) ->
                     request(
                             resource,
@@ -214,7 +278,12 @@ public final class ManagedCluster {
                 new EtcdOperations(plane.store(), Names.of(resource).cluster(), plane.clock());
         try {
             if (requests.tryAttempt(List.of(version(resource), step), plane.clock().instant())) {
-                Requester by = Declaration.requester(resource, "the resource was changed");
+                Requester by =
+                        Declaration.requester(
+                                resource,
+                                step instanceof Rollout.Step.Move
+                                        ? "two nodes share a host or zone"
+                                        : "the resource was changed");
                 lastRequest = operations.submit(request.apply(by.reason()), by.author()).id();
             }
             String failure =

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,24 +35,29 @@ final class MountedFiles {
      *
      * @param version a hash of all files, which the primary reports once it has run the SQL script
      * @param location the URL of the backup repository; null without backups
-     * @param restoreIgnored whether the resource has a section {@code restore} although the cluster
-     *     has data
+     * @param hasData whether the files forbid creating a database
      */
-    record Stored(String version, @Nullable String location, boolean restoreIgnored) {}
+    record Stored(String version, @Nullable String location, boolean hasData) {}
 
     private final ControlPlane plane;
     private final Blueprint blueprint;
     private final List<ConfigMap> configuration;
+    private final Map<String, String> passwords;
     private final Map<String, String> logins;
     private final Map<String, String> poolUsers;
     private final Map<String, String> repository;
     private final Map<String, String> source;
     private final String script;
+    private final boolean hasData;
+
+    /** The files that tell a node with an empty volume how to get its data. */
+    private final Map<String, String> firstStart;
 
     /**
      * Reads the Secrets that the resource names, and computes the files.
      *
      * @param passwords the passwords of pgbaton's own roles
+     * @param parameters the parameters of the cluster file
      * @param hasData whether the database has been created, so that nothing is restored
      * @throws NotAccepted if the resource or one of its Secrets is invalid
      */
@@ -58,7 +65,10 @@ final class MountedFiles {
             ControlPlane plane,
             Blueprint blueprint,
             Map<String, String> passwords,
+            Map<String, String> parameters,
             boolean hasData) {
+        this.passwords = passwords;
+        this.hasData = hasData;
         this.plane = plane;
         this.blueprint = blueprint;
         BackupSpec backup = blueprint.spec().backup();
@@ -67,9 +77,10 @@ final class MountedFiles {
         logins =
                 new RolePasswords(plane.objects(), blueprint)
                         .read(Objects.requireNonNull(passwords.get(Roles.APPLICATION)));
+        String salt = blueprint.resource().getMetadata().getUid();
         script =
-                DatabaseScript.of(
-                        blueprint.spec(), logins, blueprint.resource().getMetadata().getUid());
+                DatabaseScript.ownPasswords(passwords, salt)
+                        + DatabaseScript.of(blueprint.spec(), logins, salt);
         poolUsers = new TreeMap<>(passwords);
         poolUsers.keySet().retainAll(List.of(Roles.MONITOR, Roles.POOL_ADMIN));
         poolUsers.putAll(logins);
@@ -77,6 +88,15 @@ final class MountedFiles {
                 backup == null
                         ? Map.of()
                         : RepositoryFiles.own(blueprint.names(), bucket(backup.secret()));
+        Names names = blueprint.names();
+        firstStart =
+                hasData
+                        ? Map.of(
+                                "nodes",
+                                IntStream.range(0, blueprint.spec().nodes())
+                                        .mapToObj(number -> names.host(names.node(number)))
+                                        .collect(Collectors.joining(",")))
+                        : Map.of("parameters.sql", DatabaseScript.initialParameters(parameters));
         source =
                 restore == null || hasData
                         ? Map.of()
@@ -97,25 +117,26 @@ final class MountedFiles {
     /** Stores the files. The cluster file must be in etcd. */
     Stored store() {
         Names names = blueprint.names();
-        String authority = plane.authority().get().certificatePem();
-        logins.forEach(
-                (role, password) ->
-                        put(
-                                Secrets.ofRole(blueprint, role),
-                                Secrets.connection(blueprint, role, password, authority)));
-        configuration.forEach(plane.objects()::apply);
-        put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));
-        if (!repository.isEmpty()) {
-            // This Secret outlives spec.backup and the resource: nodes archive until they restart,
-            // and a new cluster of this name must find the backups.
-            put(blueprint.kept(names.object(Secrets.REPOSITORY)), repository);
-        }
+        String authority = plane.authority().current().trusted();
         // If etcd loses the primary's report, these revisions change, so it reports again.
         List<Long> declared =
                 Stream.of(Key.spec(names.cluster()), Key.file(names.cluster()))
                         .flatMap(key -> plane.store().get(key).stream())
                         .map(Versioned::createRevision)
                         .toList();
+        logins.forEach(
+                (role, password) ->
+                        put(
+                                Secrets.ofRole(blueprint, role),
+                                Secrets.connection(blueprint, role, password, authority)));
+        configuration.forEach(plane.objects()::apply);
+        put(blueprint.owned(names.object(Secrets.MOUNTED_PASSWORDS)), passwords);
+        put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));
+        if (!repository.isEmpty()) {
+            // This Secret outlives spec.backup and the resource: nodes archive until they restart,
+            // and a new cluster of this name must find the backups.
+            put(blueprint.kept(names.object(Secrets.REPOSITORY)), repository);
+        }
         String version =
                 Digest.ofJson(
                         List.of(
@@ -123,14 +144,14 @@ final class MountedFiles {
                                 configuration.stream().map(ConfigMap::getData).toList(),
                                 repository,
                                 source,
+                                firstStart,
+                                passwords,
                                 declared));
         Map<String, String> setup = new TreeMap<>(source);
+        setup.putAll(firstStart);
         setup.put("databases.sql", "-- " + version + "\n" + script);
         put(blueprint.owned(names.object(Secrets.SETUP)), setup);
-        return new Stored(
-                version,
-                repository.get(RepositoryFiles.LOCATION),
-                blueprint.spec().restore() != null && source.isEmpty());
+        return new Stored(version, repository.get(RepositoryFiles.LOCATION), hasData);
     }
 
     private void put(ObjectMeta secret, Map<String, String> values) {

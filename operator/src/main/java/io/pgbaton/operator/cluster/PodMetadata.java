@@ -1,50 +1,40 @@
 package io.pgbaton.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.operator.adapter.KubernetesObjects;
+import io.pgbaton.operator.placement.Host;
+import io.pgbaton.operator.placement.Placement;
 import io.pgbaton.operator.status.PodResults;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
-/**
- * Maintains the labels and annotations that the operator adds to one cluster's running pods. Used
- * by one thread at a time.
- */
+/** Maintains the labels and annotations that the operator adds to one cluster's running pods. */
 final class PodMetadata {
 
-    private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String FILES = "pgbaton.io/files";
 
     private final KubernetesObjects objects;
-    private final Set<String> podsWithoutZone = new HashSet<>();
 
     PodMetadata(KubernetesObjects objects) {
         this.objects = objects;
     }
 
     /** Copies each pod's zone from its Kubernetes node, for the coordinators' fleet budget. */
-    void labelZones(List<Pod> pods) {
-        podsWithoutZone.retainAll(pods.stream().map(pod -> pod.getMetadata().getUid()).toList());
+    void labelZones(List<Pod> pods, Placement placement) {
         for (Pod pod : pods) {
-            ObjectMeta metadata = pod.getMetadata();
-            String host = pod.getSpec().getNodeName();
-            if (pod.isMarkedForDeletion()
-                    || host == null
-                    || metadata.getLabels().containsKey(ZONE)
-                    || podsWithoutZone.contains(metadata.getUid())) {
-                continue;
-            }
-            Optional<String> zone =
-                    Optional.ofNullable(objects.client().nodes().withName(host).get())
-                            .map(node -> node.getMetadata().getLabels().get(ZONE));
-            if (zone.isPresent()) {
-                objects.patch(pod, Map.of("metadata", Map.of("labels", Map.of(ZONE, zone.get()))));
-            } else {
-                podsWithoutZone.add(metadata.getUid());
+            if (!pod.isMarkedForDeletion()
+                    && !pod.getMetadata().getLabels().containsKey(Host.ZONE)) {
+                placement
+                        .zone(pod)
+                        .ifPresent(
+                                zone ->
+                                        objects.patch(
+                                                pod,
+                                                Map.of(
+                                                        "metadata",
+                                                        Map.of(
+                                                                "labels",
+                                                                Map.of(Host.ZONE, zone)))));
             }
         }
     }

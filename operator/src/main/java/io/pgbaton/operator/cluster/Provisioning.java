@@ -1,7 +1,6 @@
 package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -12,11 +11,9 @@ import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.NodeSet;
 import io.pgbaton.operator.objects.Policies;
 import io.pgbaton.operator.objects.PoolSet;
-import io.pgbaton.operator.objects.SecretData;
 import io.pgbaton.operator.objects.Secrets;
 import io.pgbaton.operator.objects.Services;
 import io.pgbaton.operator.pki.Authority;
-import io.pgbaton.operator.pki.Subject;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import io.pgbaton.operator.resource.NotAccepted;
@@ -66,31 +63,42 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
         // Volumes are enlarged first, because a full disk may be the reason why everything else
         // fails.
         Optional<NotAccepted> notEnlarged = volumes.enlargeTo(blueprint.spec().storage().size());
+        OwnPasswords own = new OwnPasswords(objects, blueprint);
+        Map<String, String> mounted = own.mounted();
+        maintainCredentials(mounted);
+
         Declaration declaration = Declaration.of(plane, blueprint);
         StatefulSet nodes = NodeSet.of(blueprint);
-        // Kubernetes allows no change of the claim template. A claim that is created from an older
-        // one is enlarged later.
-        objects.findOwn(nodes).ifPresent(existing -> keepClaimTemplate(existing, nodes));
+        objects.findOwn(nodes).ifPresent(existing -> NodeSet.keepFrom(existing, nodes));
 
-        Map<String, String> passwords = passwords(volumes);
+        Map<String, String> passwords = own.wanted(volumes);
         plane.users().ensureCluster(names);
-        Authority authority = plane.authority().get();
-        certificate(Secrets.NODE_TLS, Secrets.nodes(names), authority);
-        certificate(Secrets.POOL_TLS, Secrets.pools(names), authority);
-        if (blueprint.spec().backup() != null) {
-            certificate(Secrets.SCHEDULER_TLS, Secrets.scheduler(names), authority);
-        }
+
+        boolean hasData = declaration.hasData(volumes);
+        volumes.annotate(hasData);
         MountedFiles files =
-                new MountedFiles(plane, blueprint, passwords, declaration.hasData(volumes));
+                new MountedFiles(
+                        plane,
+                        blueprint,
+                        passwords,
+                        declaration.file().spec().parameters(),
+                        hasData);
+        if (plane.installation().networkPolicies()) {
+            objects.apply(Policies.network(blueprint));
+        } else {
+            objects.deleteOwn(Policies.network(blueprint));
+        }
         Stream.of(Policies.of(blueprint), Services.of(blueprint))
                 .<HasMetadata>flatMap(List::stream)
                 .forEach(objects::apply);
 
-        new SystemSecrets(objects, plane.installation().namespace()).share(names, passwords);
         // The file comes before the pods: a new node must be declared when it starts, and a node is
         // removed only if the file may drop it.
         declaration.store(volumes);
         MountedFiles.Stored stored = files.store();
+        if (!passwords.equals(mounted)) {
+            share(passwords);
+        }
         onStored.accept(stored);
         objects.apply(nodes);
         objects.apply(PoolSet.of(blueprint));
@@ -104,53 +112,36 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
         return Finding.yes(
                 "Applied",
                 "The resource has been applied."
-                        + (stored.restoreIgnored()
+                        + (hasData && blueprint.spec().restore() != null
                                 ? " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/kubernetes-backups.md."
                                 : ""));
     }
 
-    private static void keepClaimTemplate(StatefulSet existing, StatefulSet wanted) {
-        wanted.getSpec()
-                .getVolumeClaimTemplates()
-                .getFirst()
-                .setSpec(existing.getSpec().getVolumeClaimTemplates().getFirst().getSpec());
-    }
-
     /**
-     * Returns the cluster's passwords, and generates them only if no volume can hold a database
-     * with others.
+     * Renews and replaces the Secrets that do not depend on the resource's edits, even if one is
+     * refused.
      */
-    private Map<String, String> passwords(Volumes volumes) {
-        ObjectMeta metadata = blueprint.kept(blueprint.names().object(Secrets.PASSWORDS));
-        Map<String, String> passwords = plane.objects().secretValues(metadata);
-        if (passwords.isEmpty() && !volumes.exist()) {
-            passwords =
-                    Roles.ALL_KEYS.stream()
-                            .collect(Collectors.toMap(key -> key, _ -> SecretData.random()));
-            // The roles get their passwords only once, so an edit would lock pgbaton out.
-            plane.objects()
-                    .client()
-                    .resource(
-                            SecretData.secret(metadata, passwords)
-                                    .edit()
-                                    .withImmutable(true)
-                                    .build())
-                    .create();
+    private void maintainCredentials(Map<String, String> mounted) {
+        if (mounted.keySet().containsAll(Roles.ALL_KEYS)) {
+            share(mounted);
         }
-        if (!passwords.keySet().containsAll(Roles.ALL_KEYS)) {
-            throw new NotAccepted(
-                    "PasswordsMissing",
-                    "Secret %s is missing or incomplete; restore it, or delete it and the cluster's volumes to start with an empty database"
-                            .formatted(metadata.getName()));
-        }
-        return passwords;
+        Authority authority = plane.authority().current();
+        Secrets.certificates(blueprint.names(), blueprint.spec())
+                .forEach(
+                        (name, subject) ->
+                                plane.objects()
+                                        .updateSecret(
+                                                blueprint.owned(name),
+                                                files ->
+                                                        authority.issue(
+                                                                subject,
+                                                                files,
+                                                                plane.clock().instant())));
     }
 
-    private void certificate(String suffix, Subject subject, Authority authority) {
-        plane.objects()
-                .updateSecret(
-                        blueprint.owned(blueprint.names().object(suffix)),
-                        files -> authority.issue(subject, files, plane.clock().instant()));
+    private void share(Map<String, String> passwords) {
+        new SystemSecrets(plane.objects(), plane.installation())
+                .share(blueprint.names(), passwords);
     }
 
     private void deleteServicesOfRemovedNodes() {

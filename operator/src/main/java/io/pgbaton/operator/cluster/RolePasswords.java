@@ -9,6 +9,7 @@ import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec.Role;
 import io.pgbaton.operator.resource.NotAccepted;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Finds the passwords of a resource's roles. */
@@ -27,16 +28,30 @@ record RolePasswords(KubernetesObjects objects, Blueprint blueprint) {
         Map<String, String> passwords = new TreeMap<>();
         for (Role role : DeclaredRoles.of(blueprint.spec()).logins()) {
             String previous =
-                    objects.secretValues(Secrets.ofRole(blueprint, role.name()))
-                            .getOrDefault(
-                                    KEY,
-                                    role.name().equals(Roles.APPLICATION)
-                                            ? initial
-                                            : SecretData.random());
+                    previous(role.name())
+                            .orElseGet(
+                                    () ->
+                                            role.name().equals(Roles.APPLICATION)
+                                                    ? initial
+                                                    : SecretData.random());
             String secret = role.passwordSecret();
             passwords.put(role.name(), secret == null ? previous : named(secret));
         }
         return passwords;
+    }
+
+    /** The pools' copy keeps the password if the role's Secret is deleted. */
+    private Optional<String> previous(String role) {
+        return Optional.ofNullable(objects.secretValues(Secrets.ofRole(blueprint, role)).get(KEY))
+                .or(
+                        () ->
+                                Secrets.poolPassword(
+                                        objects.secretValues(
+                                                blueprint.owned(
+                                                        blueprint
+                                                                .names()
+                                                                .object(Secrets.POOL_USERS))),
+                                        role));
     }
 
     private String named(String secret) {

@@ -1,14 +1,10 @@
 package io.pgbaton.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.pgbaton.operator.adapter.EtcdUsers;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Installation;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.SecretData;
-import io.pgbaton.operator.pki.Authority;
-import io.pgbaton.operator.pki.Subject;
 import io.pgbaton.operator.postgres.Roles;
 import java.time.Instant;
 import java.util.List;
@@ -18,17 +14,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Maintains the Secrets in the control plane's namespace. The chart has no random values, so that
- * it renders the same every time.
+ * Maintains the token and the passwords of the shared services. The chart has no random values, so
+ * that it renders the same every time.
  */
-public record SystemSecrets(KubernetesObjects objects, String namespace) {
+public record SystemSecrets(KubernetesObjects objects, Installation installation) {
 
-    private static final String CONTROL_PASSWORDS = "pgbaton-control-passwords";
-    private static final String MONITOR_PASSWORDS = "pgbaton-monitor-passwords";
+    private static final String TOKEN = "pgbaton-token";
 
     /**
      * The Secret that each shared password goes to. A health-monitor does not get the control
@@ -36,58 +29,47 @@ public record SystemSecrets(KubernetesObjects objects, String namespace) {
      */
     private static final Map<String, List<String>> SHARED =
             Map.of(
-                    CONTROL_PASSWORDS,
+                    "pgbaton-control-passwords",
                     List.of(Roles.CONTROL),
-                    MONITOR_PASSWORDS,
+                    "pgbaton-monitor-passwords",
                     List.of(Roles.MONITOR, Roles.POOL_ADMIN));
 
     /** Concurrent reconciliations of different clusters update the same Secrets. */
     private static final Object SHARED_LOCK = new Object();
 
-    /** Creates or renews the CA and the certificates of the control plane, and returns the CA. */
-    public Authority ensureCertificates(Instant now) {
-        Authority authority =
-                Authority.of(
-                        objects.updateSecret(
-                                metadata("pgbaton-authority"),
-                                files -> Authority.of(files, now).files()),
-                        now);
-        Stream<String> members =
-                IntStream.range(0, 9).mapToObj(number -> "etcd-" + number + ".etcd");
-        Stream<String> services =
-                Stream.concat(
-                        Stream.of("gateway"),
-                        Installation.VANTAGES.stream().map(vantage -> "health-monitor-" + vantage));
-        Map.of(
-                        "pgbaton-etcd",
-                        subject(EtcdUsers.MEMBERS, members),
-                        "pgbaton-services",
-                        subject(EtcdUsers.SERVICES, services),
-                        "pgbaton-kafka",
-                        subject("pgbaton-kafka", Stream.of("kafka")))
-                .forEach(
-                        (name, subject) ->
-                                objects.updateSecret(
-                                        metadata(name),
-                                        files -> authority.issue(subject, files, now)));
-        SHARED.keySet()
-                .forEach(name -> objects.updateSecret(metadata(name), passwords -> passwords));
-        return authority;
-    }
-
     /**
      * Returns the token that the shared services require from each other, and creates it if it is
      * missing.
      */
-    public String token() {
-        return Objects.requireNonNull(
-                objects.updateSecret(
-                                metadata("pgbaton-token"),
-                                old ->
-                                        old.containsKey("token")
-                                                ? old
-                                                : Map.of("token", SecretData.random()))
-                        .get("token"));
+    public String token(Instant now) {
+        String stored = objects.secretValues(installation.metadata(TOKEN)).get(Roles.TOKEN);
+        if (stored != null) {
+            return stored;
+        }
+        String token = SecretData.random();
+        Map<String, String> values =
+                objects.updateSecret(installation.metadata(TOKEN), _ -> Map.of(Roles.TOKEN, token));
+        List<Pod> running =
+                objects
+                        .pods(
+                                installation.namespace(),
+                                Map.of("app.kubernetes.io/part-of", "pgbaton"))
+                        .stream()
+                        .filter(pod -> pod.getStatus().getPhase().equals("Running"))
+                        .toList();
+        // No gateway starts before the first token exists.
+        if (!Names.podsOf("gateway", running).isEmpty()) {
+            objects.report(
+                    SecretData.secret(installation.metadata(TOKEN), values),
+                    true,
+                    "TokenReplaced",
+                    "Secret "
+                            + TOKEN
+                            + " was missing, and has a new token. Give it to everything that had a copy of the previous one.",
+                    now);
+            refresh(running);
+        }
+        return token;
     }
 
     /**
@@ -112,7 +94,7 @@ public record SystemSecrets(KubernetesObjects objects, String namespace) {
             SHARED.forEach(
                     (secret, roles) ->
                             objects.updateSecret(
-                                    metadata(secret),
+                                    installation.metadata(secret),
                                     before -> {
                                         Map<String, String> after = new TreeMap<>(before);
                                         roles.forEach(role -> change.accept(after, role));
@@ -121,36 +103,20 @@ public record SystemSecrets(KubernetesObjects objects, String namespace) {
                                     }));
         }
         if (changed.get()) {
-            // The kubelet refreshes a pod's volumes at once when the pod changes, and otherwise
-            // only within two minutes.
-            objects.pods(namespace, Map.of("pgbaton.io/reads-passwords", "yes"))
-                    .forEach(
-                            pod ->
-                                    objects.annotate(
-                                            pod,
-                                            "pgbaton.io/passwords-changed",
-                                            UUID.randomUUID().toString()));
+            refresh(
+                    objects.pods(
+                            installation.namespace(), Map.of("pgbaton.io/reads-passwords", "yes")));
         }
     }
 
-    private Subject subject(String user, Stream<String> services) {
-        return new Subject(
-                user,
-                Stream.concat(
-                                Stream.of(Subject.ETCD_CLIENT, "localhost"),
-                                services.flatMap(
-                                        service ->
-                                                Stream.of(
-                                                        service,
-                                                        service + "." + namespace + ".svc")))
-                        .toList());
-    }
-
-    private ObjectMeta metadata(String name) {
-        return new ObjectMetaBuilder()
-                .withName(name)
-                .withNamespace(namespace)
-                .addToLabels("app.kubernetes.io/managed-by", "pgbaton")
-                .build();
+    /**
+     * The kubelet refreshes a pod's volumes at once when the pod changes, and otherwise only within
+     * two minutes.
+     */
+    private void refresh(List<Pod> pods) {
+        pods.forEach(
+                pod ->
+                        objects.annotate(
+                                pod, "pgbaton.io/passwords-changed", UUID.randomUUID().toString()));
     }
 }

@@ -22,7 +22,7 @@ public record Teardown(ControlPlane plane, BatonCluster resource) {
             return false;
         }
         plane.users().deleteCluster(names);
-        new SystemSecrets(plane.objects(), plane.installation().namespace()).withdraw(names);
+        new SystemSecrets(plane.objects(), plane.installation()).withdraw(names);
         return true;
     }
 }

@@ -1,18 +1,46 @@
 package io.pgbaton.operator.cluster;
 
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
+import io.pgbaton.operator.postgres.MemorySettings;
 import io.pgbaton.operator.resource.NotAccepted;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the edits that a cluster file allows, but that the operator could not complete. Each
  * method throws {@link NotAccepted}.
  */
 final class UnsafeEdits {
+
+    /**
+     * The limits of a cluster that declares none: those of k8s/base/postgresql.conf, or else
+     * PostgreSQL's.
+     */
+    static final Map<String, Integer> DEFAULT_LIMITS =
+            Map.of(
+                    "max_connections",
+                    100,
+                    "max_worker_processes",
+                    8,
+                    "max_wal_senders",
+                    20,
+                    "max_prepared_transactions",
+                    0,
+                    "max_locks_per_transaction",
+                    64);
+
+    private static final String WAL_LEVEL = "wal_level";
+    private static final String LOGICAL = "logical";
 
     private UnsafeEdits() {}
 
@@ -48,25 +76,59 @@ final class UnsafeEdits {
     }
 
     /**
-     * A lower limit needs a restart of the primary before its standbys. A higher value that the
-     * primary has not started with may still be withdrawn.
+     * Checks the parameters whose values PostgreSQL would accept, although the nodes could not run
+     * with them.
      */
-    static void requireNoLowerLimit(
-            ClusterSpec before, ClusterSpec next, ParameterReport.Node primary) {
-        for (String limit : Parameters.LIMITS) {
-            String old = before.parameters().get(limit);
-            boolean active =
-                    !primary.pendingRestart().contains(limit)
-                            && !primary.drift().containsKey(limit);
-            if (old != null
-                    && active
-                    && Integer.parseInt(next.parameters().getOrDefault(limit, "-1"))
-                            < Integer.parseInt(old)) {
-                throw new NotAccepted(
-                        "LimitLowered",
-                        "spec.parameters.%s cannot be lowered or removed; set it to %s or more"
-                                .formatted(limit, old));
+    static void requireUsableParameters(ClusterSpec next, Quantity memory) {
+        if (!List.of("replica", LOGICAL).contains(walLevel(next))) {
+            throw NotAccepted.invalid(
+                    "spec.parameters." + WAL_LEVEL, "replication needs replica or logical");
+        }
+        Optional.ofNullable(next.parameters().get("shared_buffers"))
+                .ifPresent(value -> MemorySettings.requireRoomForBuffers(value, memory));
+    }
+
+    /**
+     * A lower limit needs a restart of the primary before its standbys, and a server with a logical
+     * replication slot does not start with a lower {@code wal_level}. A higher value that the
+     * primary has not started with may still be withdrawn.
+     *
+     * @param primary the coordinator's report on the previous parameters; null if there is none yet
+     */
+    static void requireNothingLowered(
+            ClusterSpec before, ClusterSpec next, ParameterReport.@Nullable Node primary) {
+        Predicate<String> active =
+                name ->
+                        primary == null
+                                || !before.parameters().containsKey(name)
+                                || !(primary.pendingRestart().contains(name)
+                                        || primary.drift().containsKey(name));
+        for (String name : Parameters.LIMITS) {
+            if (limit(next, name) < limit(before, name) && active.test(name)) {
+                throw lowered(name, limit(before, name) + " or more");
             }
         }
+        if (walLevel(before).equals(LOGICAL)
+                && !walLevel(next).equals(LOGICAL)
+                && active.test(WAL_LEVEL)) {
+            throw lowered(WAL_LEVEL, LOGICAL);
+        }
+    }
+
+    private static int limit(ClusterSpec spec, String name) {
+        String declared = spec.parameters().get(name);
+        return declared == null
+                ? Objects.requireNonNull(DEFAULT_LIMITS.get(name))
+                : Integer.parseInt(declared);
+    }
+
+    private static String walLevel(ClusterSpec spec) {
+        return spec.parameters().getOrDefault(WAL_LEVEL, "replica").toLowerCase(Locale.ROOT);
+    }
+
+    private static NotAccepted lowered(String name, String allowed) {
+        return new NotAccepted(
+                "LimitLowered",
+                "spec.parameters.%s cannot be lowered; set it to %s".formatted(name, allowed));
     }
 }

@@ -9,15 +9,23 @@ import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import io.pgbaton.operator.resource.NotAccepted;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The PersistentVolumeClaims of a cluster's nodes. The operator never deletes one. */
 record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
+
+    /**
+     * Marks the claims of a cluster that has had a primary. Unlike etcd's record, the mark lasts as
+     * long as the data.
+     */
+    private static final String HAS_DATA = "pgbaton.io/has-data";
 
     /**
      * Reads the claims that the cluster's StatefulSet would use.
@@ -51,8 +59,34 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
         return new Volumes(objects, claims);
     }
 
+    /** Returns whether a node's claim was created after a time. */
+    static boolean isNewerThan(KubernetesObjects objects, Names names, String node, Instant time) {
+        PersistentVolumeClaim claim =
+                objects.client()
+                        .persistentVolumeClaims()
+                        .inNamespace(names.namespace())
+                        .withName("data-" + node)
+                        .get();
+        return claim != null
+                && Instant.parse(claim.getMetadata().getCreationTimestamp()).isAfter(time);
+    }
+
     boolean exist() {
         return !claims.isEmpty();
+    }
+
+    boolean haveData() {
+        return claims.stream()
+                .anyMatch(claim -> claim.getMetadata().getAnnotations().containsKey(HAS_DATA));
+    }
+
+    /** Protects the claims from ArgoCD, and records on them whether the cluster has data. */
+    void annotate(boolean hasData) {
+        Map<String, String> annotations = new TreeMap<>(Blueprint.NOT_PRUNED);
+        if (hasData) {
+            annotations.put(HAS_DATA, "yes");
+        }
+        claims.forEach(claim -> objects.ensureAnnotations(claim, annotations));
     }
 
     boolean anyBeingDeleted() {

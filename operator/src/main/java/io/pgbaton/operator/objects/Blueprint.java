@@ -4,12 +4,24 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.BatonClusterSpec;
+import java.util.Map;
 
 /**
  * A resource together with the installation's settings: everything from which a cluster's objects
  * are computed.
  */
 public record Blueprint(BatonCluster resource, Installation installation) {
+
+    /**
+     * Keeps ArgoCD from pruning an object without an owner, which it claims by its label {@code
+     * app.kubernetes.io/instance}.
+     */
+    public static final Map<String, String> NOT_PRUNED =
+            Map.of(
+                    "argocd.argoproj.io/sync-options",
+                    "Prune=false,Delete=false",
+                    "argocd.argoproj.io/compare-options",
+                    "IgnoreExtraneous");
 
     public Names names() {
         return Names.of(resource);
@@ -21,7 +33,7 @@ public record Blueprint(BatonCluster resource, Installation installation) {
 
     /** Returns the metadata of an object that Kubernetes deletes with the resource. */
     public ObjectMeta owned(String name) {
-        return new ObjectMetaBuilder(kept(name))
+        return metadata(name)
                 .addNewOwnerReference()
                 .withApiVersion(resource.getApiVersion())
                 .withKind(resource.getKind())
@@ -34,10 +46,13 @@ public record Blueprint(BatonCluster resource, Installation installation) {
 
     /** Returns the metadata of an object that outlives the resource. */
     public ObjectMeta kept(String name) {
+        return metadata(name).withAnnotations(NOT_PRUNED).build();
+    }
+
+    private ObjectMetaBuilder metadata(String name) {
         return new ObjectMetaBuilder()
                 .withName(name)
                 .withNamespace(names().namespace())
-                .withLabels(names().labels())
-                .build();
+                .withLabels(names().labels());
     }
 }

@@ -25,6 +25,13 @@ public final class ConfigFiles {
     private static final String POD_SETTINGS =
             "include_if_exists '/run/pgbaton/pod.conf'\ninclude_if_exists '/run/pgbaton/extensions.conf'\n";
 
+    /**
+     * Keeps one client's SET, such as the empty search_path of pg_dump, away from the next client.
+     * DISCARD ALL would also release advisory locks that their clients believe they hold.
+     */
+    private static final String POOL_SETTINGS =
+            "server_reset_query = RESET ALL\nserver_reset_query_always = 1\n";
+
     private ConfigFiles() {}
 
     public static List<ConfigMap> of(Blueprint blueprint) {
@@ -43,8 +50,11 @@ public final class ConfigFiles {
                         + POD_SETTINGS;
         String pgbouncer =
                 base("pgbouncer.ini")
-                        .replace("/run/pgbouncer/databases.ini", names.fragment())
-                        .replace("admin_users = pgbaton", "admin_users = " + Roles.POOL_ADMIN);
+                                .replace("/run/pgbouncer/databases.ini", names.fragment())
+                                .replace(
+                                        "admin_users = pgbaton",
+                                        "admin_users = " + Roles.POOL_ADMIN)
+                        + POOL_SETTINGS;
         return List.of(
                 configMap(
                         blueprint,

@@ -1,5 +1,6 @@
 package io.pgbaton.operator.objects;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.operations.access.Sha256;
 import io.pgbaton.operator.resource.BatonCluster;
 import java.util.List;
@@ -110,6 +111,13 @@ public record Names(String namespace, String name) {
      */
     public String fragment() {
         return "/run/pgbouncer/" + cluster() + ".ini";
+    }
+
+    /** Returns the pods of one component. */
+    public static List<Pod> podsOf(String component, List<Pod> pods) {
+        return pods.stream()
+                .filter(pod -> component.equals(pod.getMetadata().getLabels().get(COMPONENT_LABEL)))
+                .toList();
     }
 
     /** Returns the labels of all of the cluster's objects. */

@@ -7,9 +7,12 @@ import static io.pgbaton.operator.objects.Pods.secret;
 import static io.pgbaton.operator.objects.Pods.variable;
 
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -17,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.pgbaton.operator.postgres.ExtensionSettings;
+import io.pgbaton.operator.postgres.MemorySettings;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.BatonClusterSpec;
@@ -24,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds the StatefulSet of a cluster's PostgreSQL nodes. */
@@ -32,6 +37,8 @@ public final class NodeSet {
     private static final long SHUTDOWN_SECONDS = 300;
 
     private static final String ARCHIVE_COMMAND = "PGBATON_ARCHIVE_COMMAND";
+
+    private static final String MEMORY_SETTINGS = "PGBATON_MEMORY_SETTINGS";
 
     private NodeSet() {}
 
@@ -62,6 +69,31 @@ public final class NodeSet {
                 .build();
     }
 
+    /** Changes the wanted StatefulSet where it must stay like the existing one. */
+    public static void keepFrom(StatefulSet existing, StatefulSet wanted) {
+        // Kubernetes allows no change of the claim template. A claim that is created from an older
+        // one is enlarged later.
+        wanted.getSpec()
+                .getVolumeClaimTemplates()
+                .getFirst()
+                .setSpec(existing.getSpec().getVolumeClaimTemplates().getFirst().getSpec());
+        // A cluster of an earlier version keeps its memory settings until its memory is edited.
+        Predicate<EnvVar> isSettings = one -> one.getName().equals(MEMORY_SETTINGS);
+        if (server(existing).getEnv().stream().noneMatch(isSettings)
+                && memory(existing).equals(memory(wanted))) {
+            server(wanted).getEnv().removeIf(isSettings);
+        }
+    }
+
+    private static Container server(StatefulSet set) {
+        return set.getSpec().getTemplate().getSpec().getContainers().getFirst();
+    }
+
+    private static String memory(StatefulSet set) {
+        return amount(
+                server(set).getResources().getLimits().getOrDefault("memory", new Quantity("0")));
+    }
+
     /**
      * Returns the image of a node's pod, or empty if that pod does not archive its WAL with this
      * tool.
@@ -90,19 +122,24 @@ public final class NodeSet {
     }
 
     private static PersistentVolumeClaim claim(Blueprint blueprint) {
-        BatonClusterSpec.Storage storage = blueprint.spec().storage();
         return new PersistentVolumeClaimBuilder()
                 .withNewMetadata()
                 .withName("data")
                 .withLabels(blueprint.names().labels())
                 .endMetadata()
-                .withNewSpec()
+                .withSpec(storage(blueprint))
+                .build();
+    }
+
+    /** Returns a claim for a volume that holds the cluster's data. */
+    static PersistentVolumeClaimSpec storage(Blueprint blueprint) {
+        BatonClusterSpec.Storage storage = blueprint.spec().storage();
+        return new PersistentVolumeClaimSpecBuilder()
                 .withAccessModes("ReadWriteOnce")
                 .withStorageClassName(storage.storageClassName())
                 .withNewResources()
                 .addToRequests("storage", storage.size())
                 .endResources()
-                .endSpec()
                 .build();
     }
 
@@ -127,7 +164,10 @@ public final class NodeSet {
                         .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
                         .withContainers(postgres(blueprint))
                         .withVolumes(
-                                secret("passwords", names.object(Secrets.PASSWORDS), passwords),
+                                secret(
+                                        "passwords",
+                                        names.object(Secrets.MOUNTED_PASSWORDS),
+                                        passwords),
                                 secret("tls", names.object(Secrets.NODE_TLS), List.of()),
                                 Pods.configMap("configuration", names.object(ConfigFiles.POSTGRES)),
                                 secret("setup", names.object(Secrets.SETUP), List.of()),
@@ -153,6 +193,8 @@ public final class NodeSet {
                 .withArgs(
                         "--config=" + RepositoryFiles.path(BackupSpec.PGBACKREST, Pods.REPOSITORY),
                         "server")
+                // With the address *, pgBackRest listens only on IPv4.
+                .withEnv(Pods.field("PGBACKREST_TLS_SERVER_ADDRESS", "status.podIP"))
                 .withResources(
                         Pods.resources(
                                 new Quantity("10m"), new Quantity("32Mi"), new Quantity("512Mi")))
@@ -187,6 +229,7 @@ public final class NodeSet {
                         variable(
                                 "PGBATON_EXTENSION_SETTINGS",
                                 ExtensionSettings.file(spec.parameters())),
+                        variable(MEMORY_SETTINGS, MemorySettings.file(spec.resources().memory())),
                         Pods.field("PGBATON_POD_UID", "metadata.uid"),
                         variable("PGBATON_MONITORS", ""))
                 .addNewPort()

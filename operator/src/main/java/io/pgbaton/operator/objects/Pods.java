@@ -24,6 +24,8 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The parts that a cluster's pods have in common. */
 public final class Pods {
@@ -95,7 +97,7 @@ public final class Pods {
                         blueprint.installation().pullSecrets().stream()
                                 .map(LocalObjectReference::new)
                                 .toList())
-                .withNodeSelector(blueprint.spec().nodeSelector())
+                .withNodeSelector(nodeSelector(blueprint))
                 .withTolerations(blueprint.spec().tolerations())
                 .withTopologySpreadConstraints(
                         spread("kubernetes.io/hostname", "DoNotSchedule", own),
@@ -118,6 +120,14 @@ public final class Pods {
                         new PodDNSConfigOption("attempts", "2"),
                         new PodDNSConfigOption("no-tld-query", null))
                 .endDnsConfig();
+    }
+
+    private static Map<String, String> nodeSelector(Blueprint blueprint) {
+        Map<String, String> labels = new TreeMap<>(blueprint.spec().nodeSelector());
+        if (!blueprint.installation().architecture().isEmpty()) {
+            labels.putIfAbsent("kubernetes.io/arch", blueprint.installation().architecture());
+        }
+        return labels;
     }
 
     static LabelSelector selector(Names names, String component) {

@@ -44,7 +44,7 @@ public final class PoolSet {
 
     private static PodSpec pod(Blueprint blueprint) {
         Names names = blueprint.names();
-        String passwords = names.object(Secrets.PASSWORDS);
+        String passwords = names.object(Secrets.MOUNTED_PASSWORDS);
         return Pods.pod(blueprint, Names.PGBOUNCER)
                 .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
                 .withInitContainers(configurator(blueprint))

@@ -9,9 +9,12 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.pgbaton.operator.postgres.Roles;
+import io.pgbaton.operator.resource.BackupSpec;
 import java.util.List;
 
 /**
@@ -74,12 +77,30 @@ public final class SchedulerDeployment {
         return Pods.pod(blueprint, Names.SCHEDULER)
                 .withContainers(scheduler(blueprint, image))
                 .withVolumes(
-                        secret("passwords", names.object(Secrets.PASSWORDS), passwords),
+                        secret("passwords", names.object(Secrets.MOUNTED_PASSWORDS), passwords),
                         secret("tls", names.object(Secrets.SCHEDULER_TLS), List.of()),
                         secret("repository", names.object(Secrets.REPOSITORY), List.of()),
-                        Pods.onDisk("drills"),
+                        drills(blueprint),
                         Pods.onDisk("tmp"))
                 .build();
+    }
+
+    /**
+     * Scheduled drills get a volume like a node's, because a copy of the database could fill the
+     * host's disk.
+     */
+    private static Volume drills(Blueprint blueprint) {
+        BackupSpec backup = blueprint.spec().backup();
+        return backup == null || backup.drills() == null
+                ? Pods.onDisk("drills")
+                : new VolumeBuilder()
+                        .withName("drills")
+                        .withNewEphemeral()
+                        .withNewVolumeClaimTemplate()
+                        .withSpec(NodeSet.storage(blueprint))
+                        .endVolumeClaimTemplate()
+                        .endEphemeral()
+                        .build();
     }
 
     private static Container scheduler(Blueprint blueprint, String image) {

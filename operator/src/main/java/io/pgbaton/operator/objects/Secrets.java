@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -17,9 +18,15 @@ import java.util.stream.Stream;
 public final class Secrets {
 
     public static final String PASSWORDS = "passwords";
-    public static final String NODE_TLS = "postgres-tls";
-    public static final String POOL_TLS = "pgbouncer-tls";
-    public static final String SCHEDULER_TLS = "scheduler-tls";
+
+    /**
+     * The copy of {@link #PASSWORDS} that the pods mount. It changes together with the SQL script.
+     */
+    public static final String MOUNTED_PASSWORDS = "mounted-passwords";
+
+    static final String NODE_TLS = "postgres-tls";
+    static final String POOL_TLS = "pgbouncer-tls";
+    static final String SCHEDULER_TLS = "scheduler-tls";
 
     /** The Secret with the backup tools' configuration. */
     public static final String REPOSITORY = "repository";
@@ -60,13 +67,20 @@ public final class Secrets {
                         .map(BatonClusterSpec.Database::name)
                         .findFirst()
                         .orElse(blueprint.spec().database());
-        String address = host + ":" + Services.POOL_PORT + "/" + database + "?sslmode=require";
+        String path = "/" + database + "?sslmode=require";
+        String address = host + ":" + Services.POOL_PORT + path;
+        String direct =
+                names.host(names.object(Services.PRIMARY)) + ":" + Services.POSTGRES_PORT + path;
         String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
         return Map.of(
                 "uri",
                 "postgresql://" + role + ":" + encoded + "@" + address,
                 "jdbc-uri",
                 "jdbc:postgresql://" + address + "&user=" + role + "&password=" + encoded,
+                "direct-uri",
+                "postgresql://" + role + ":" + encoded + "@" + direct,
+                "direct-jdbc-uri",
+                "jdbc:postgresql://" + direct + "&user=" + role + "&password=" + encoded,
                 "host",
                 host,
                 "port",
@@ -93,16 +107,44 @@ public final class Secrets {
         return Map.of(AUTH_FILE, file.toString());
     }
 
+    /** Returns a role's password from the values of the Secret {@link #POOL_USERS}. */
+    public static Optional<String> poolPassword(Map<String, String> values, String role) {
+        String start = "\"" + role + "\" \"";
+        return values.getOrDefault(AUTH_FILE, "")
+                .lines()
+                .filter(line -> line.startsWith(start))
+                .map(
+                        line ->
+                                line.substring(start.length(), line.length() - 1)
+                                        .replace("\"\"", "\""))
+                .findFirst();
+    }
+
+    /** Returns the cluster's certificates, by the name of their Secret. */
+    public static Map<String, Subject> certificates(Names names, BatonClusterSpec spec) {
+        Map<String, Subject> all =
+                new TreeMap<>(
+                        Map.of(
+                                names.object(NODE_TLS),
+                                nodes(names),
+                                names.object(POOL_TLS),
+                                pools(names)));
+        if (spec.backup() != null) {
+            all.put(names.object(SCHEDULER_TLS), scheduler(names));
+        }
+        return all;
+    }
+
     /**
      * Returns the certificate of the backup-scheduler, as a client of etcd and of pgBackRest on the
      * nodes.
      */
-    public static Subject scheduler(Names names) {
+    private static Subject scheduler(Names names) {
         return new Subject(names.backupUser(), List.of(Subject.ETCD_CLIENT, "localhost"));
     }
 
     /** Returns the certificate of the nodes, for PostgreSQL and as a client of etcd. */
-    public static Subject nodes(Names names) {
+    private static Subject nodes(Names names) {
         return subject(
                 names.nodeUser(),
                 Stream.of(Services.READ_ONLY, Services.PRIMARY)
@@ -111,7 +153,7 @@ public final class Secrets {
     }
 
     /** Returns the certificate of the pools, for PgBouncer and as a client of etcd. */
-    public static Subject pools(Names names) {
+    private static Subject pools(Names names) {
         return subject(
                 names.poolUser(),
                 names.clientNames(names.object(Services.READ_WRITE)).stream(),

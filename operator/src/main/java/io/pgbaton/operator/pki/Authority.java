@@ -16,6 +16,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -52,12 +53,32 @@ public final class Authority {
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
     private static final int DNS_NAME = 2;
 
+    private static final String STEP = "step";
+    private static final String PREVIOUS = "previous.crt";
+
+    /** The steps in which a CA replaces another. Their names are stored in the CA's Secret. */
+    public enum Step {
+        /** Both CAs are trusted, and the certificates of the previous one are kept. */
+        TRUST,
+        /** Both CAs are trusted, and this one issues all certificates again. */
+        ISSUE,
+        /** Only this CA is trusted, except by etcd members that have not been restarted. */
+        DISTRUST,
+        DONE
+    }
+
     private final X509Certificate certificate;
     private final PrivateKey key;
+    private final Step step;
 
-    private Authority(X509Certificate certificate, PrivateKey key) {
+    /** The certificates of the CAs that are still trusted, in PEM format. */
+    private final String previous;
+
+    private Authority(X509Certificate certificate, PrivateKey key, Step step, String previous) {
         this.certificate = certificate;
         this.key = key;
+        this.step = step;
+        this.previous = previous;
     }
 
     /**
@@ -69,31 +90,96 @@ public final class Authority {
     public static Authority of(Map<String, String> files, Instant now) {
         if (files.isEmpty()) {
             KeyPair pair = newKeys();
-            return selfSigned(pair.getPublic(), pair.getPrivate(), now);
+            return new Authority(
+                    selfSigned(pair.getPublic(), pair.getPrivate(), now),
+                    pair.getPrivate(),
+                    Step.DONE,
+                    "");
         }
         X509Certificate stored = Pem.certificate(files.getOrDefault(CERTIFICATE, ""));
         PrivateKey key = Pem.key(files.getOrDefault(KEY, ""));
-        return lasts(stored, now.plus(CA_RENEWAL))
-                ? new Authority(stored, key)
-                : selfSigned(stored.getPublicKey(), key, now);
+        return new Authority(
+                lasts(stored, now.plus(CA_RENEWAL))
+                        ? stored
+                        : selfSigned(stored.getPublicKey(), key, now),
+                key,
+                Step.valueOf(files.getOrDefault(STEP, Step.DONE.name())),
+                files.getOrDefault(PREVIOUS, ""));
+    }
+
+    /**
+     * Returns a new CA at the first step of a replacement. That needs no key of the previous CA.
+     *
+     * @param trusted the certificates of the CAs that are in use; empty if they are lost too
+     */
+    public static Authority replacing(String trusted, Instant now) {
+        Authority created = of(Map.of(), now);
+        return new Authority(
+                created.certificate,
+                created.key,
+                trusted.isEmpty() ? Step.DISTRUST : Step.TRUST,
+                trusted);
+    }
+
+    public Step step() {
+        return step;
+    }
+
+    /** Returns this CA at the next step of its replacement. */
+    public Authority atNextStep() {
+        return switch (step) {
+            case TRUST -> new Authority(certificate, key, Step.ISSUE, previous);
+            case ISSUE -> new Authority(certificate, key, Step.DISTRUST, "");
+            case DISTRUST, DONE -> new Authority(certificate, key, Step.DONE, "");
+        };
     }
 
     /** Returns the files from which {@link #of} restores this CA. */
     public Map<String, String> files() {
-        return Map.of(CERTIFICATE, certificatePem(), KEY, Pem.of(key));
+        Map<String, String> files =
+                new TreeMap<>(Map.of(CERTIFICATE, Pem.of(certificate), KEY, Pem.of(key)));
+        if (step != Step.DONE) {
+            files.putAll(Map.of(STEP, step.name(), PREVIOUS, previous));
+        }
+        return files;
     }
 
-    public String certificatePem() {
-        return Pem.of(certificate);
+    /** Returns whether a CA certificate has this CA's key, as its renewals do. */
+    public boolean hasKeyOf(String pem) {
+        try {
+            return Pem.certificate(pem).getPublicKey().equals(certificate.getPublicKey());
+        } catch (IllegalArgumentException damaged) {
+            return false;
+        }
+    }
+
+    /** Returns the file {@link #CA}: the certificates of all CAs that are trusted at this step. */
+    public String trusted() {
+        return Pem.of(certificate) + previous;
+    }
+
+    /** Returns whether the files of a certificate are those of the current step. */
+    public boolean hasReached(Map<String, String> files) {
+        return trusted().equals(files.get(CA)) && hasTrustedIssuer(files);
+    }
+
+    private boolean hasTrustedIssuer(Map<String, String> files) {
+        try {
+            Pem.certificate(files.getOrDefault(CERTIFICATE, "")).verify(certificate.getPublicKey());
+            return true;
+        } catch (IllegalArgumentException | GeneralSecurityException e) {
+            return step == Step.TRUST && files.containsKey(CA) && trusted().contains(files.get(CA));
+        }
     }
 
     /**
-     * Returns the existing files if they have a current certificate of this CA for the subject, and
-     * otherwise new ones.
+     * Returns the files of a certificate for the subject. An existing one is kept if it is current.
      */
     public Map<String, String> issue(Subject subject, Map<String, String> existing, Instant now) {
         if (isCurrent(subject, existing, now)) {
-            return existing;
+            Map<String, String> kept = new TreeMap<>(existing);
+            kept.put(CA, trusted());
+            return kept;
         }
         KeyPair pair = newKeys();
         GeneralNames hosts =
@@ -129,19 +215,11 @@ public final class Authority {
                                                                 }))));
         String privateKey = Pem.of(pair.getPrivate());
         return Map.of(
-                CA,
-                certificatePem(),
-                CERTIFICATE,
-                issued,
-                KEY,
-                privateKey,
-                COMBINED,
-                privateKey + issued);
+                CA, trusted(), CERTIFICATE, issued, KEY, privateKey, COMBINED, privateKey + issued);
     }
 
     private boolean isCurrent(Subject subject, Map<String, String> files, Instant now) {
-        if (!files.keySet().containsAll(List.of(KEY, COMBINED))
-                || !certificatePem().equals(files.get(CA))) {
+        if (!files.keySet().containsAll(List.of(KEY, COMBINED)) || !hasTrustedIssuer(files)) {
             return false;
         }
         try {
@@ -166,29 +244,24 @@ public final class Authority {
         return certificate.getNotAfter().toInstant().isAfter(until);
     }
 
-    private static Authority selfSigned(PublicKey publicKey, PrivateKey key, Instant now) {
-        return new Authority(
-                sign(
-                        NAME,
-                        publicKey,
-                        key,
-                        now,
-                        CA_VALIDITY,
-                        (builder, identifiers) ->
-                                builder.addExtension(
-                                                Extension.basicConstraints,
-                                                true,
-                                                new BasicConstraints(0))
-                                        .addExtension(
-                                                Extension.keyUsage,
-                                                true,
-                                                new KeyUsage(
-                                                        KeyUsage.keyCertSign | KeyUsage.cRLSign))
-                                        .addExtension(
-                                                Extension.subjectKeyIdentifier,
-                                                false,
-                                                identifiers.createSubjectKeyIdentifier(publicKey))),
-                key);
+    private static X509Certificate selfSigned(PublicKey publicKey, PrivateKey key, Instant now) {
+        return sign(
+                NAME,
+                publicKey,
+                key,
+                now,
+                CA_VALIDITY,
+                (builder, identifiers) ->
+                        builder.addExtension(
+                                        Extension.basicConstraints, true, new BasicConstraints(0))
+                                .addExtension(
+                                        Extension.keyUsage,
+                                        true,
+                                        new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                                .addExtension(
+                                        Extension.subjectKeyIdentifier,
+                                        false,
+                                        identifiers.createSubjectKeyIdentifier(publicKey)));
     }
 
     @FunctionalInterface

@@ -1,6 +1,7 @@
 package io.pgbaton.operator.postgres;
 
 import io.pgbaton.cluster.access.ScramSecret;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import io.pgbaton.operator.resource.BatonClusterSpec.Database;
 import io.pgbaton.operator.resource.BatonClusterSpec.Role;
@@ -8,6 +9,7 @@ import io.pgbaton.operator.resource.NotAccepted;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +29,36 @@ public final class DatabaseScript {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
 
+    /**
+     * grants.sql does not allow this parameter, because the value minimal ends replication. The
+     * operator refuses that value.
+     */
+    private static final String WAL_LEVEL_GRANT =
+            "grant alter system on parameter wal_level to " + Roles.CONTROL + ";\n";
+
     private DatabaseScript() {}
+
+    /**
+     * Returns the script that sets the parameters of a new cluster before its first start. It acts
+     * as the control role, so it sets only what the coordinator may set.
+     */
+    public static String initialParameters(Map<String, String> parameters) {
+        StringBuilder script =
+                new StringBuilder(WAL_LEVEL_GRANT + "set role " + Roles.CONTROL + ";\n");
+        parameters.forEach(
+                (name, value) ->
+                        script.append(
+                                Parameters.arguments(name, value).stream()
+                                        .map(text -> "'" + text.replace("'", "''") + "'")
+                                        .collect(
+                                                Collectors.joining(
+                                                        ", ",
+                                                        "alter system set \""
+                                                                + name.replace("\"", "\"\"")
+                                                                + "\" = ",
+                                                        ";\n"))));
+        return script.toString();
+    }
 
     /**
      * Returns the script. It contains no clear-text password, because statements can be logged.
@@ -42,7 +73,7 @@ public final class DatabaseScript {
         databases.put(spec.database(), new Database(spec.database(), Roles.APPLICATION, List.of()));
         spec.databases().forEach(database -> databases.put(database.name(), database));
 
-        StringBuilder script = new StringBuilder("begin;\n");
+        StringBuilder script = new StringBuilder(WAL_LEVEL_GRANT + "begin;\n");
         script.append(
 """
 select format('alter role %%I nologin', rolname) from pg_roles
@@ -68,14 +99,36 @@ select format('alter role %%I nologin', rolname) from pg_roles
         return script.toString();
     }
 
+    /**
+     * Returns the statements that set the passwords of pgbaton's own roles. They wait for no
+     * standby, because none may be able to log in yet. A new primary runs them again.
+     */
+    public static String ownPasswords(Map<String, String> passwords, String salt) {
+        return Stream.of(Roles.CONTROL, Roles.MONITOR, Roles.REPLICATION)
+                .map(
+                        role ->
+                                "alter role "
+                                        + role
+                                        + " "
+                                        + password(
+                                                role,
+                                                Objects.requireNonNull(passwords.get(role)),
+                                                salt)
+                                        + ";\n")
+                .collect(
+                        Collectors.joining(
+                                "",
+                                "begin;\nset local synchronous_commit = local;\n",
+                                "commit;\n"));
+    }
+
+    private static String password(String role, String password, String salt) {
+        return "password '" + ScramSecret.of(password, salt + role, ScramSecret.USUAL).text() + "'";
+    }
+
     private static String role(Role role, @Nullable String password, String salt) {
         String login =
-                password == null
-                        ? "nologin"
-                        : "login password '"
-                                + ScramSecret.of(password, salt + role.name(), ScramSecret.USUAL)
-                                        .text()
-                                + "'";
+                password == null ? "nologin" : "login " + password(role.name(), password, salt);
         return
 """
 select 'create role "%1$s"' where to_regrole('"%1$s"') is null \\gexec

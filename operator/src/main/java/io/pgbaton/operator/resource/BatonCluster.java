@@ -20,6 +20,9 @@ public final class BatonCluster extends CustomResource<BatonClusterSpec, BatonCl
      */
     public static final String RECOVER = "pgbaton.io/recover";
 
+    /** This annotation requests new passwords for pgbaton's roles. The operator then removes it. */
+    public static final String NEW_PASSWORDS = "pgbaton.io/new-passwords";
+
     private static final long serialVersionUID = 1L;
 
     /** Returns the value of the annotation {@link #RESTART}, or an empty string. */
@@ -29,5 +32,9 @@ public final class BatonCluster extends CustomResource<BatonClusterSpec, BatonCl
 
     public boolean recoveryRequested() {
         return getMetadata().getAnnotations().containsKey(RECOVER);
+    }
+
+    public boolean newPasswordsRequested() {
+        return getMetadata().getAnnotations().containsKey(NEW_PASSWORDS);
     }
 }

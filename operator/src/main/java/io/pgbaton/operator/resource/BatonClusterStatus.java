@@ -34,7 +34,7 @@ public record BatonClusterStatus(
 
     /** Returns whether the cluster is healthy, can fail over, and has no change in progress. */
     public boolean settled() {
-        return summary.equals("Healthy") && failover.equals("possible");
+        return summary.equals("Healthy") && List.of("possible", "limited").contains(failover);
     }
 
     public Optional<Condition> condition(String type) {

@@ -7,6 +7,14 @@ package io.pgbaton.operator.status;
  */
 public record Finding(String status, String reason, String message) {
 
+    /**
+     * The reasons why a standby would replace a primary whose pod fails, but not one whose host or
+     * zone fails.
+     */
+    public static final String SHARED_HOST = "SharedHost";
+
+    public static final String SHARED_ZONE = "SharedZone";
+
     public static Finding yes(String reason, String message) {
         return new Finding("True", reason, message);
     }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster what {@code pgbaton status} would show; null if etcd is unavailable or the cluster
  *     is not declared
  * @param unavailable why {@code cluster} is null
+ * @param placement why the loss of the primary's host or zone may prevent a failover; null if it
+ *     would not
  */
 public record Observation(
         Finding accepted,
@@ -18,12 +20,21 @@ public record Observation(
         Finding unavailable,
         Finding progressing,
         Finding configured,
+        @Nullable Finding placement,
         BackupStatus backups) {
 
     /** Returns the observation of a cluster whose state cannot be read. */
     public static Observation unknown(
             Finding accepted, PodGroup nodes, PodGroup pools, Finding why) {
         return new Observation(
-                accepted, nodes, pools, null, why, why, why, new BackupStatus(why, "unknown"));
+                accepted,
+                nodes,
+                pools,
+                null,
+                why,
+                why,
+                why,
+                null,
+                new BackupStatus(why, "unknown"));
     }
 }

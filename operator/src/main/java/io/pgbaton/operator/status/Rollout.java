@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param parametersApplied whether the coordinator has set the resource's parameters, so that it is
  *     known which need a restart
  * @param keptNodes the nodes that the resource declares
+ * @param misplaced a standby that would get a host or zone of its own if its pod were replaced
  */
 public record Rollout(
         PodGroup nodes,
@@ -34,7 +35,8 @@ public record Rollout(
         @Nullable String blocker,
         List<String> pendingParameters,
         boolean parametersApplied,
-        List<String> keptNodes) {
+        List<String> keptNodes,
+        @Nullable String misplaced) {
 
     /** What the operator does next. */
     public sealed interface Step {
@@ -51,12 +53,19 @@ public record Rollout(
          */
         record Restart(@Nullable String node) implements Step {}
 
+        /** Requests the restart of a standby, so that its pod is scheduled again. */
+        record Move(String node) implements Step {}
+
         /** Requests a switchover, because the primary's node is to be removed. */
         record SwitchOver(String to) implements Step {}
     }
 
     public static Rollout of(
-            ClusterStatus status, PodResults results, PodGroup pools, BatonCluster resource) {
+            ClusterStatus status,
+            PodResults results,
+            PodGroup pools,
+            BatonCluster resource,
+            @Nullable String misplaced) {
         List<String> kept =
                 IntStream.range(0, resource.getSpec().nodes())
                         .mapToObj(Names.of(resource)::node)
@@ -73,7 +82,8 @@ public record Rollout(
                 parameters != null
                         ? reachedAllToRestart(parameters, results.nodes())
                         : ExtensionSettings.others(resource.getSpec().parameters()).isEmpty(),
-                kept);
+                kept,
+                misplaced);
     }
 
     /**
@@ -177,6 +187,7 @@ public record Rollout(
                         () ->
                                 pendingParameters.isEmpty()
                                         ? Optional.empty()
-                                        : Optional.of(new Step.Restart(null)));
+                                        : Optional.of(new Step.Restart(null)))
+                .or(() -> Optional.ofNullable(misplaced).map(Step.Move::new));
     }
 }

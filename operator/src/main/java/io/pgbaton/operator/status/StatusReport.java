@@ -45,7 +45,7 @@ public record StatusReport(Observation seen) {
         long generation = resource.getMetadata().getGeneration();
         Optional<BatonClusterStatus> before = Optional.ofNullable(resource.getStatus());
         Finding healthy = ofCluster(this::healthy);
-        Finding failover = ofCluster(StatusReport::failoverPossible);
+        Finding failover = ofCluster(this::failoverPossible);
         Map<String, Finding> findings = new LinkedHashMap<>();
         findings.put(ACCEPTED, seen.accepted());
         findings.put(CONFIGURED, seen.configured());
@@ -83,7 +83,11 @@ public record StatusReport(Observation seen) {
                         .orElse(null),
                 switch (failover.status()) {
                     case "True" -> "possible";
-                    case "False" -> "refused";
+                    case "False" ->
+                            List.of(Finding.SHARED_HOST, Finding.SHARED_ZONE)
+                                            .contains(failover.reason())
+                                    ? "limited"
+                                    : "refused";
                     default -> "unknown";
                 },
                 seen.backups().last(),
@@ -135,7 +139,13 @@ public record StatusReport(Observation seen) {
                 : Finding.no("Degraded", String.join("\n", problems));
     }
 
-    private static Finding failoverPossible(ClusterStatus cluster) {
+    private Finding failoverPossible(ClusterStatus cluster) {
+        Finding forecast = forecast(cluster);
+        Finding placement = seen.placement();
+        return placement == null || forecast.isFalse() ? forecast : placement;
+    }
+
+    private static Finding forecast(ClusterStatus cluster) {
         FailureForecast forecast = cluster.outlook();
         if (forecast == null || forecast.losses().isEmpty()) {
             return Finding.unknown("NoForecast", Headline.of(cluster).text());

@@ -9,6 +9,7 @@ import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operator.resource.Resources;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,11 +105,14 @@ class ObjectsTest {
                         Resources.orders(""),
                         new Installation(
                                 "pgbaton-system",
+                                List.of("shop"),
                                 "registry/pgbaton",
                                 "2",
+                                "amd64",
                                 "Always",
                                 List.of("login"),
-                                List.of("https://other:2379")));
+                                List.of("https://other:2379"),
+                                true));
 
         // Then
         assertThat(hash(NodeSet.of(upgraded))).isEqualTo(hash(NodeSet.of(blueprint(""))));
@@ -129,6 +133,14 @@ class ObjectsTest {
         assertThat(NodeSet.of(blueprint("")).getSpec().getPersistentVolumeClaimRetentionPolicy())
                 .isNull();
         assertThat(Secrets.ofRole(blueprint(""), "app").getOwnerReferences()).isEmpty();
+    }
+
+    @Test
+    void shouldReadARolesPasswordBackFromThePoolsFile() {
+        Map<String, String> file =
+                Secrets.poolUsers(Map.of("app", "it's \"a\" \\ $1\"", "app2", "other"));
+        assertThat(Secrets.poolPassword(file, "app")).contains("it's \"a\" \\ $1\"");
+        assertThat(Secrets.poolPassword(file, "ap")).isEmpty();
     }
 
     private static String hash(StatefulSet set) {

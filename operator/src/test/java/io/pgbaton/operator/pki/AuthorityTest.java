@@ -3,6 +3,7 @@ package io.pgbaton.operator.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AuthorityTest {
@@ -55,11 +57,50 @@ class AuthorityTest {
     @Test
     void shouldNotReplaceADamagedAuthority() {
         assertThatThrownBy(
-                        () ->
-                                Authority.of(
-                                        Map.of(Authority.CERTIFICATE, authority.certificatePem()),
-                                        NOW))
+                        () -> Authority.of(Map.of(Authority.CERTIFICATE, authority.trusted()), NOW))
                 .hasMessageContaining("tls.key");
+    }
+
+    @Test
+    void shouldReplaceItselfSoThatTheFilesOfEachStepTrustThoseOfTheNext() {
+        // Given
+        Authority successor = Authority.replacing(authority.trusted(), NOW);
+        Map<String, String> before = files;
+
+        for (Authority.Step step : Authority.Step.values()) {
+            // When
+            assertThat(successor.step()).isEqualTo(step);
+            assertThat(successor.hasReached(before)).isEqualTo(step == Authority.Step.DONE);
+            Map<String, String> after = successor.issue(NODES, before, NOW);
+
+            // Then
+            assertThat(trusts(before, after)).isTrue();
+            assertThat(trusts(after, before)).isTrue();
+            assertThat(successor.hasReached(after)).isTrue();
+            assertThat(successor.issue(NODES, after, NOW)).isEqualTo(after);
+            before = after;
+            successor = Authority.of(successor.atNextStep().files(), NOW);
+        }
+        assertThat(trusts(before, files)).isFalse();
+    }
+
+    @Test
+    void shouldKeepNoCertificateIfThePreviousAuthorityIsUnknown() {
+        Map<String, String> after = Authority.replacing("", NOW).issue(NODES, files, NOW);
+        assertThat(trusts(after, after)).isTrue();
+        assertThat(trusts(files, after)).isFalse();
+    }
+
+    private static boolean trusts(Map<String, String> client, Map<String, String> server) {
+        return Stream.of(client.getOrDefault(Authority.CA, "").split("(?=-----BEGIN)", -1))
+                .map(Pem::certificate)
+                .anyMatch(
+                        trusted ->
+                                catchThrowable(
+                                                () ->
+                                                        certificate(server)
+                                                                .verify(trusted.getPublicKey()))
+                                        == null);
     }
 
     private static X509Certificate certificate(Map<String, String> files) {

@@ -19,11 +19,14 @@ public final class Resources {
     public static final Installation INSTALLATION =
             new Installation(
                     "pgbaton-system",
+                    List.of(),
                     "pgbaton",
                     "1",
+                    "",
                     "IfNotPresent",
                     List.of(),
-                    List.of("https://etcd:2379"));
+                    List.of("https://etcd:2379"),
+                    false);
 
     private static final YAMLMapper YAML = new YAMLMapper();
 

@@ -76,10 +76,22 @@ class RolloutTest {
     @Test
     void shouldRequestNothingDuringAHold() {
         PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
-        assertThat(new Rollout(nodes, POOLS, "n0", "on hold", List.of("n1"), true, KEPT).next())
+        assertThat(
+                        new Rollout(nodes, POOLS, "n0", "on hold", List.of("n1"), true, KEPT, null)
+                                .next())
                 .isEqualTo(new Step.Wait("on hold"));
-        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of("n1"), true, KEPT).next())
+        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of("n1"), true, KEPT, null).next())
                 .isEqualTo(new Step.Restart(null));
+    }
+
+    @Test
+    void shouldMoveAStandbyOnlyAfterTheRestartsThatAnEditNeeds() {
+        PodGroup edited = group(current("n0"), changed("n1"), current("n2"));
+        PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
+        assertThat(new Rollout(edited, POOLS, "n0", null, List.of(), true, KEPT, "n2").next())
+                .isEqualTo(new Step.Restart("n1"));
+        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of(), true, KEPT, "n2").next())
+                .isEqualTo(new Step.Move("n2"));
     }
 
     @Test
@@ -94,7 +106,8 @@ class RolloutTest {
                                         null,
                                         List.of(),
                                         true,
-                                        KEPT)
+                                        KEPT,
+                                        null)
                                 .next())
                 .isEqualTo(new Step.DeletePod("p0"));
         assertThat(
@@ -105,7 +118,8 @@ class RolloutTest {
                                         null,
                                         List.of(),
                                         true,
-                                        KEPT)
+                                        KEPT,
+                                        null)
                                 .next())
                 .isInstanceOf(Step.Wait.class);
     }
@@ -128,7 +142,7 @@ class RolloutTest {
     }
 
     private static Step next(PodGroup nodes, String primary) {
-        return new Rollout(nodes, POOLS, primary, null, List.of(), true, KEPT).next();
+        return new Rollout(nodes, POOLS, primary, null, List.of(), true, KEPT, null).next();
     }
 
     private static PodGroup group(Member... members) {

@@ -1,0 +1,51 @@
+package io.pgbaton.operator.cluster;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.pgbaton.operator.placement.Placement;
+import io.pgbaton.operator.placement.Rebalancing;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jboss.logging.Logger;
+
+/**
+ * Moves the control plane's pods apart again after a drain or a host failure. Used by one thread.
+ */
+public final class ControlPlaneSpread {
+
+    private static final Logger LOG = Logger.getLogger(ControlPlaneSpread.class);
+
+    private final ControlPlane plane;
+    private final Map<String, Rebalancing> byComponent = new LinkedHashMap<>();
+
+    public ControlPlaneSpread(ControlPlane plane) {
+        this.plane = plane;
+        List.of(Placement.MONITOR, Placement.ETCD, Placement.COORDINATOR)
+                .forEach(
+                        component ->
+                                byComponent.put(component, new Rebalancing(plane.hosts()::fits)));
+    }
+
+    /** Evicts at most one pod of each component, as far as its disruption budget allows. */
+    public void advance() {
+        plane.hosts()
+                .placement()
+                .ifPresent(
+                        placement ->
+                                byComponent.forEach(
+                                        (component, moves) ->
+                                                advance(placement, component, moves)));
+    }
+
+    private void advance(Placement placement, String component, Rebalancing moves) {
+        Optional<Pod> next =
+                moves.next(
+                        placement.pods(component), _ -> true, placement, plane.clock().instant());
+        if (next.isPresent() && plane.objects().evict(next.get())) {
+            LOG.infof(
+                    "evicted a pod that shares its host or zone pod=%s host=%s",
+                    next.get().getMetadata().getName(), next.get().getSpec().getNodeName());
+        }
+    }
+}

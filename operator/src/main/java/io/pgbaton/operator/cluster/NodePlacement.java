@@ -1,0 +1,63 @@
+package io.pgbaton.operator.cluster;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.operator.objects.Names;
+import io.pgbaton.operator.placement.Rebalancing;
+import io.pgbaton.operator.placement.SharedFate;
+import io.pgbaton.operator.status.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** Examines where one cluster's PostgreSQL pods run. Used by one thread at a time. */
+final class NodePlacement {
+
+    private final ControlPlane plane;
+    private final Rebalancing moves;
+
+    NodePlacement(ControlPlane plane) {
+        this.plane = plane;
+        this.moves = new Rebalancing(plane.hosts()::fits);
+    }
+
+    /** Returns why the loss of the primary's host or zone may prevent a failover. */
+    Optional<Finding> weakness(Topology topology, List<Pod> pods) {
+        int members = plane.installation().etcd().size();
+        return plane.hosts()
+                .placement()
+                .map(
+                        placement ->
+                                new SharedFate(
+                                                placement,
+                                                members,
+                                                topology,
+                                                Names.podsOf(Names.POSTGRES, pods))
+                                        .find())
+                .orElse(
+                        Optional.of(
+                                Finding.unknown(
+                                        "HostsUnknown",
+                                        "The operator has not been able to list the Kubernetes nodes yet.")));
+    }
+
+    /**
+     * Returns the standby to restart on another host. None is chosen if commits would wait for it.
+     */
+    Optional<String> misplaced(Topology topology, List<Pod> pods) {
+        boolean spare = topology.rules().stream().allMatch(rule -> rule.voters().size() > rule.n());
+        return plane.hosts()
+                .placement()
+                .filter(_ -> spare)
+                .flatMap(
+                        placement ->
+                                moves.next(
+                                        Names.podsOf(Names.POSTGRES, pods),
+                                        pod ->
+                                                !pod.getMetadata()
+                                                        .getName()
+                                                        .equals(topology.primary()),
+                                        placement,
+                                        plane.clock().instant()))
+                .map(pod -> pod.getMetadata().getName());
+    }
+}
