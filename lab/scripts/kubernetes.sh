@@ -10,10 +10,12 @@ shift 2
 . "$here/lab/scripts/toolbox.sh"
 # shellcheck source=test-report.sh
 . "$here/lab/scripts/test-report.sh"
+# shellcheck source=long-tests.sh
+. "$here/lab/scripts/long-tests.sh"
 
 kube=$here/lab/kubernetes/kube
 work=$here/target/kubernetes
-all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorTest
+all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorFailoverIT,OperatorTest
 
 start_cluster() {
     "$kube" install
@@ -51,6 +53,7 @@ run_tests() {
         "-Dtest=$1" -Dsurefire.failIfNoSpecifiedTests=false 2>&1 | tee "$work/test.log" |
         grep --line-buffered -E '^\[ERROR\]|Tests run|^\[INFO\] Running|^[^[]' || status=1
     count_tests
+    note_passed some
     # Debian does not package WAL-G, so its test is the only one that may be skipped.
     optional=$(reports -exec grep -l 'no wal-g is on the PATH' {} + | wc -l) || :
     if ((skipped > 0)); then tell_skipped; fi
@@ -67,6 +70,8 @@ run_demo() {
 
 case $action:$#:${1-} in
 test:0: | test:1:[A-Z]*)
+    long_chosen=(kubernetes) long_sources[kubernetes]=$(hash_of_sources kubernetes)
+    rm -f "$here"/lab/target/surefire-reports/TEST-*.kubernetes.*.xml
     start_cluster
     run_tests "${1-$all_tests}"
     ;;

@@ -8,8 +8,12 @@ long_tests=$here/lab/long-tests.txt
 # The hash of each subject's sources at the start of this run. Changes made during the run were not tested.
 declare -A long_sources=()
 
-# Prints the paths of all files that can affect a long test. Unit tests cannot.
-long_candidates() (cd -- "$here" && find -- {,libs/}*/src/main lab/src/test share monitoring -type f ! -path 'lab/src/test/*Test.java')
+# long_candidates SUBJECT: prints the paths of all files that can affect its tests. Unit tests cannot, nor can what "./pgbaton images" writes.
+long_candidates() (
+    cd -- "$here" || exit
+    find -- {,libs/}*/src/main lab/src/test share monitoring -type f ! -path 'lab/src/test/*Test.java'
+    [[ $1 != kubernetes ]] || find -- Dockerfile k8s -type f ! -path 'k8s/overlays/lab/*/*' ! -name wal-g
+)
 
 # long_patterns SUBJECT: prints the subject's patterns.
 long_patterns() { awk -v subject="$1" '/^[a-z]/ { current = $1 } current == subject && /^ +[^ #]/ { print $1 }' "$long_tests"; }
@@ -18,7 +22,7 @@ long_patterns() { awk -v subject="$1" '/^[a-z]/ { current = $1 } current == subj
 long_tagged() (cd -- "$here" && grep -rlF --include='*.java' --exclude='*Test.java' "\"long-$1\"" lab/src/test)
 
 # long_sources_of SUBJECT: prints the paths of the subject's sources. Fails if no file matches its patterns, or none has its tag.
-long_sources_of() { long_candidates | grep -E -f <(long_patterns "$1") && long_tagged "$1"; }
+long_sources_of() { long_candidates "$1" | grep -E -f <(long_patterns "$1") && long_tagged "$1"; }
 
 # hash_of_sources SUBJECT: prints a hash of the contents of the subject's sources. Ignores paths, package and import lines, so that moving a
 # file is not a change: each file is joined into one line, and these lines are sorted.
@@ -70,11 +74,13 @@ class_passed() {
 
 # subject_passed all|some SUBJECT: succeeds if the reports show that all of the subject's test classes passed.
 subject_passed() {
-    local files file class found=0
+    local files file class found=0 reports=$here/lab/target/failsafe-reports
+    # Failsafe would run these tests in a network namespace, from which Kubernetes cannot be reached.
+    [[ $2 != kubernetes ]] || reports=$here/lab/target/surefire-reports
     mapfile -t files < <(long_tagged "$2")
     for class in $(concrete_classes "${files[@]}"); do
         # WalGIT is skipped on most machines, because Debian does not package WAL-G. A run without failures is recorded nevertheless.
-        [[ $1 == all && $class == WalGIT ]] || class_passed "$here/lab/target/failsafe-reports" "$class" || return 1
+        [[ $1 == all && $class == WalGIT ]] || class_passed "$reports" "$class" || return 1
         found=1
     done
     # For this subject, test.sh also gives the tests of the failover model more time.

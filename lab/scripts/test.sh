@@ -23,15 +23,16 @@ ensure_s3_server
 ensure_other_postgres
 ensure_pipeline_tools
 ensure_helm
+ensure_api_server
 # Install these now, because nothing may be installed while labs are running. If this fails, packaging reports it later.
 (ensure_pack_packages && ensure_go && ensure_buildah) || :
 
 reports -delete
 find "$here" -path '*/target/test-costs.txt' -delete
 choose_long_tests "$which"
-of_labs=() of_model=()
+# The tests of the subject kubernetes need another lab, and run at the end.
+of_labs=("-DexcludedGroups=$(printf 'long-%s\n' "${long_left[@]}" kubernetes | paste -sd,)") of_model=()
 if ((${#long_left[@]})); then
-    of_labs+=("-DexcludedGroups=$(printf 'long-%s\n' "${long_left[@]}" | paste -sd,)")
     say "not running the long tests of ${long_left[*]}: their sources have not changed since they passed. './pgbaton test all' runs them"
 fi
 if [[ " ${long_chosen[*]-} " == *' recovery '* ]]; then of_model+=(-Dmodel.explore=120 -Dmodel.seconds=60); fi
@@ -62,7 +63,7 @@ setsid --wait timeout --kill-after=60 "$(time_left)" "$here/lab/scripts/checks.s
 checks=$!
 trap 'kill $checks 2>/dev/null' EXIT
 trap 'exit 130' INT TERM
-in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -Plab -pl lab -am "${of_labs[@]+"${of_labs[@]}"}" verify 2>&1 |
+in_time "the tests on real servers" "$here/pgbaton" mvn -B -Dstyle.color=never -Dquick -Plab -pl lab -am "${of_labs[@]}" verify 2>&1 |
     grep --line-buffered -vE 'Download(ing|ed) from|^\[INFO\] *$|^Progress '
 status=${PIPESTATUS[0]}
 if ((status == 124 || status == 137)); then tell_unrun; fi
@@ -94,6 +95,9 @@ if [[ $which == all ]]; then
     say "running the tests on three Kubernetes nodes"
     find "$here/target/checks" -path '*/target/*-reports/TEST-*.kubernetes.*.xml' -exec grep -q '<skipped' {} \; -delete
     in_time "the tests on Kubernetes" "$here/pgbaton" test kubernetes || status=1
+elif [[ " ${long_chosen[*]-} " == *' kubernetes '* ]]; then
+    say "running the short test on three Kubernetes nodes"
+    in_time "the short test on Kubernetes" "$here/pgbaton" test kubernetes OperatorFailoverIT || status=1
 fi
 
 count_tests

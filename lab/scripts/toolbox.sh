@@ -85,15 +85,20 @@ ensure_helm() {
     fi
 }
 
+ensure_api_server() {
+    from_conda kubernetes "kubernetes-server=1.34 kubernetes-client=1.34" kube-apiserver || say "the tests of the operator will be skipped"
+}
+
 # require_lab_postgres ARGUMENT...: installs the major versions that a lab command with these arguments needs.
 require_lab_postgres() {
     if [[ " $* " =~ \ --postgres[\ =](15|16|18)\  ]]; then require_postgres "${BASH_REMATCH[1]}"; fi
     if [[ " $* " == *" --upgrade "* ]]; then require_postgres 18; fi
 }
 
-# from_conda DIRECTORY PACKAGE COMMAND: installs a conda-forge package in the toolbox's /usr/lib/DIRECTORY, unless COMMAND is there.
+# from_conda DIRECTORY "PACKAGE..." COMMAND: installs conda-forge packages in the toolbox's /usr/lib/DIRECTORY, unless COMMAND is there.
 from_conda() {
-    local folder=$toolbox/usr/lib/$1 log=$cache/toolbox/added.log failed=0
+    local folder=$toolbox/usr/lib/$1 log=$cache/toolbox/added.log failed=0 wanted
+    read -ra wanted <<<"$2"
     [[ ! -x $folder/bin/$3 ]] || return 0
     if [[ $toolbox == / ]]; then
         say "this machine has no /usr/lib/$1/bin/$3; install it"
@@ -111,7 +116,7 @@ from_conda() {
         rm -rf --one-file-system -- "$folder"
         # The installed files contain their own path, so relocate them to the path that they have inside the toolbox.
         micromamba create --yes --root-prefix "$toolbox/var/cache/micromamba" --prefix "$folder" \
-            --relocate-prefix "/usr/lib/$1" --override-channels --channel conda-forge "$2" </dev/null >>"$log" 2>&1 || failed=1
+            --relocate-prefix "/usr/lib/$1" --override-channels --channel conda-forge "${wanted[@]}" </dev/null >>"$log" 2>&1 || failed=1
         rm -rf --one-file-system -- "$toolbox/var/cache/micromamba"
     fi
     exec 9>&-

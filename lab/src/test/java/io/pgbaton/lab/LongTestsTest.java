@@ -51,7 +51,7 @@ class LongTestsTest {
         shell(
                 """
                 cd "$root"
-                cp -r --parents {,libs/}*/src/main {lab,failover-coordinator,libs/connect}/src/test share monitoring docs lab/long-tests.txt "$here"
+                cp -r --parents {,libs/}*/src/main {lab,failover-coordinator,libs/connect}/src/test share monitoring docs k8s Dockerfile lab/long-tests.txt "$here"
                 """);
         writePassingReports();
         shell("choose_long_tests all; note_passed all");
@@ -66,6 +66,8 @@ class LongTestsTest {
         "libs/http/src/main/java/io/pgbaton/http/TokenCheck.java, dns",
         "libs/operations/src/main/java/io/pgbaton/operations/check/ClusterCheck.java, check",
         "share/grants.sql, recovery versions",
+        "k8s/images/pgbaton-pgpool, kubernetes",
+        "operator/src/main/resources/application.properties, kubernetes",
         "monitoring/pgbaton.rules.yml, monitoring",
         "lab/src/test/java/io/pgbaton/lab/store/KafkaTopicsIT.java, kafka"
     })
@@ -115,7 +117,7 @@ class LongTestsTest {
         List<String> unused =
                 shell(
                         """
-                        files=$(long_candidates)
+                        files=$(long_candidates kubernetes)
                         for s in %s; do long_patterns $s; done | while read -r pattern; do
                             grep -qE "$pattern" <<<"$files" || echo "$pattern"
                         done
@@ -167,6 +169,7 @@ class LongTestsTest {
                 .containsExactlyInAnyOrder(
                         "access",
                         "kafka",
+                        "kubernetes",
                         "migration",
                         "monitoring",
                         "pgpool",
@@ -276,6 +279,7 @@ class LongTestsTest {
                 report(name, PASSED);
             }
         }
+        report("lab/target/surefire-reports", "OperatorFailoverIT", PASSED);
         try (Stream<Path> model =
                 Files.list(
                         copy.resolve(

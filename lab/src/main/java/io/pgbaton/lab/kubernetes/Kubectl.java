@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
-/** Runs kubectl in a namespace of the cluster that PGBATON_TEST_KUBECONFIG names. */
-record Kubectl(String namespace) {
+/** Runs kubectl in a namespace. */
+record Kubectl(String program, String kubeconfig, String namespace) {
 
     static final Duration PATIENCE = Duration.ofMinutes(10);
     static final String TIMEOUT = "--timeout=" + PATIENCE.toSeconds() + "s";
@@ -23,6 +23,14 @@ record Kubectl(String namespace) {
 
     /** The attributes of a pod that the tests need. */
     record Pod(String name, String node, String address, boolean ready) {}
+
+    /** Uses the cluster that PGBATON_TEST_KUBECONFIG names. */
+    Kubectl(String namespace) {
+        this(
+                System.getenv().getOrDefault("PGBATON_TEST_KUBECTL", "kubectl"),
+                System.getenv().getOrDefault("PGBATON_TEST_KUBECONFIG", ""),
+                namespace);
+    }
 
     /** Waits for a condition. A command that fails counts as "not yet". */
     static void await(String what, BooleanSupplier condition) {
@@ -44,14 +52,16 @@ record Kubectl(String namespace) {
 
     /** Runs kubectl with the given arguments, and returns its output. */
     String run(String... words) {
+        return Commands.run(command(words).toArray(String[]::new));
+    }
+
+    /** Returns the command line for these arguments. */
+    List<String> command(String... words) {
         List<String> all =
                 new ArrayList<>(
-                        List.of(
-                                System.getenv().getOrDefault("PGBATON_TEST_KUBECTL", "kubectl"),
-                                "--kubeconfig=" + System.getenv("PGBATON_TEST_KUBECONFIG"),
-                                "--namespace=" + namespace));
+                        List.of(program, "--kubeconfig=" + kubeconfig, "--namespace=" + namespace));
         all.addAll(List.of(words));
-        return Commands.run(all.toArray(String[]::new));
+        return all;
     }
 
     /** Returns the objects of a kind that match a label selector. */

@@ -22,6 +22,12 @@ final class ChartRelease {
         awaitRollouts();
     }
 
+    /** Installs the chart with its network policies, unless it is installed. */
+    static void install() {
+        helm("upgrade", "--install", "--set=networkPolicies.enabled=true");
+        SYSTEM.run("label", "namespace", SYSTEM.namespace(), ResourceCluster.RESTRICTED);
+    }
+
     static void awaitRollouts() {
         SYSTEM.run("get", "deploy,statefulset", "--output=name")
                 .lines()

@@ -26,6 +26,7 @@ class ChartTest {
     private static final String ALL_OPTIONS =
             "--set=nodeSelector.pool=system,tolerations[0].key=system,priorityClassName=high,images.pullSecrets[0]=login,etcd.storageClassName=fast"
                     + ",monitor.env.PGBATON_PROBE_TIMEOUT=2s,coordinator.env.PGBATON_FLEET_MOST=5,monitoring.podMonitor=true,monitoring.rules=true"
+                    + ",networkPolicies.enabled=true,networkPolicies.gatewayFrom[0].ipBlock.cidr=10.0.0.0/8,networkPolicies.metricsFrom[0].ipBlock.cidr=10.0.0.0/8"
                     + ",kafka.bootstrapServers=broker:9093,kafka.settingsSecret=settings,kafka.filesSecret=files";
 
     @BeforeAll
@@ -52,6 +53,28 @@ class ChartTest {
                 .isInstanceOfSatisfying(
                         LabFailure.class,
                         failure -> assertThat(failure.advice()).contains("schema", named));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "images.tag=test, Never, amd64",
+        "images.prefix=registry.example.com/pgbaton, IfNotPresent, amd64",
+        "'images.pullPolicy=Always,images.architecture=', Always, ''",
+        "nodeSelector.kubernetes\\.io/arch=arm64, Never, arm64"
+    })
+    void shouldPullNothingFromDockerHubAndSelectTheImagesArchitecture(
+            String values, String policy, String architecture) throws IOException {
+        assertThat(render("--set=" + values))
+                .filteredOn(object -> object.path("spec").has("template"))
+                .map(object -> object.at("/spec/template/spec"))
+                .map(
+                        pod ->
+                                pod.at("/containers/0/imagePullPolicy").asText()
+                                        + " "
+                                        + pod.path("nodeSelector")
+                                                .path("kubernetes.io/arch")
+                                                .asText())
+                .containsOnly(policy + " " + architecture);
     }
 
     @Test

@@ -78,7 +78,7 @@ abstract class OperatorLifecycleTest {
 
         // When
         ORDERS.edit(
-                "resources: { memory: 768Mi }, parameters: { max_connections: 210, work_mem: 8MB }");
+                "resources: { memory: 768Mi }, parameters: { max_connections: 210, work_mem: 8MB, wal_level: logical }");
         ORDERS.awaitSettled();
 
         // Then
@@ -88,8 +88,8 @@ abstract class OperatorLifecycleTest {
                 .containsExactly("768Mi", "768Mi", "768Mi");
         assertThat(
                         ORDERS.sql(
-                                "select current_setting('max_connections'), current_setting('work_mem')"))
-                .containsExactly("210|8MB");
+                                "select current_setting('max_connections'), current_setting('work_mem'), current_setting('wal_level'), current_setting('shared_buffers')"))
+                .containsExactly("210|8MB|logical|192MB");
         CLIENTS.assertUnharmedSince(began);
     }
 
@@ -143,7 +143,7 @@ abstract class OperatorLifecycleTest {
         ORDERS.edit("imageTag: missing");
         Kubectl.await(
                 "a standby to lack its image",
-                () -> SHOP.run("get", "pods").matches("(?s).*(ErrImagePull|ImagePullBackOff).*"));
+                () -> SHOP.run("get", "pods").contains("ErrImageNeverPull"));
         ORDERS.edit("imageTag: null");
         ORDERS.awaitSettled();
         assertThat(ORDERS.primary()).isEqualTo(primary);
@@ -185,7 +185,7 @@ abstract class OperatorLifecycleTest {
                 apiVersion: pgbaton.io/v1alpha1
                 kind: BatonCluster
                 metadata: { name: orders }
-                spec: { nodes: 2, database: orders, pools: 1, storage: { size: 20Gi }, parameters: { max_connections: 210 } }
+                spec: { nodes: 2, database: orders, pools: 1, storage: { size: 20Gi }, parameters: { max_connections: 210, wal_level: logical } }
                 """);
         ORDERS.awaitCondition("Accepted", "False TooFewNodes");
         ORDERS.edit("nodes: 3");

@@ -1,7 +1,5 @@
 package io.pgbaton.lab.kubernetes;
 
-import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
-
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
@@ -19,8 +17,7 @@ class OperatorTest {
 
     @BeforeAll
     static void install() {
-        ChartRelease.helm("upgrade", "--install");
-        SYSTEM.run("label", "namespace", SYSTEM.namespace(), ResourceCluster.RESTRICTED);
+        ChartRelease.install();
     }
 
     @AfterAll
@@ -39,4 +36,7 @@ class OperatorTest {
 
     @Nested
     class Lifecycle extends OperatorLifecycleTest {}
+
+    @Nested
+    class Maintenance extends OperatorMaintenanceTest {}
 }

@@ -26,6 +26,10 @@ record ResourceClients(ResourceCluster cluster) {
     void assertUnharmedSince(Instant began) {
         logs().awaitWrites(logs().pods());
         assertThat(logs().failedSince(began)).isEmpty();
+        assertNothingLost();
+    }
+
+    void assertNothingLost() {
         List<String> acknowledged =
                 logs().writes(logs().pods()).stream()
                         .filter(Clients.Write::acknowledged)
@@ -40,7 +44,7 @@ record ResourceClients(ResourceCluster cluster) {
         cluster.kubectl().run("delete", "daemonset", "clients");
     }
 
-    private Clients logs() {
+    Clients logs() {
         return new Clients(cluster.kubectl());
     }
 }

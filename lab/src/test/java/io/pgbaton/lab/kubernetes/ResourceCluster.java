@@ -1,5 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
+import static org.awaitility.pollinterval.IterativePollInterval.iterative;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.pgbaton.lab.host.LabFailure;
@@ -9,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +45,17 @@ record ResourceCluster(Kubectl kubectl, String name) {
         }
     }
 
-    /** Waits for a change that can take minutes. Polls rarely, to leave the CPU to the clusters. */
+    /**
+     * Waits for a change that can take minutes. Polls less and less often, to leave the CPU to the
+     * clusters.
+     */
     static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofSeconds(3))
+                .pollInterval(
+                        iterative(
+                                last -> Duration.ofMillis(Math.min(3000, last.toMillis() * 3 / 2)),
+                                Duration.ofMillis(200)))
                 .atMost(Kubectl.PATIENCE)
                 .ignoreException(LabFailure.class)
                 .until(condition);
@@ -74,6 +83,28 @@ record ResourceCluster(Kubectl kubectl, String name) {
                 spec: { pools: 1, storage: { size: 1Gi }, resources: { cpu: 100m }, %s }
                 """
                         .formatted(name, String.join(", ", fields)));
+    }
+
+    /**
+     * Powers off the primary's host, and returns its name once another node is the primary and the
+     * other hosts' clients write.
+     */
+    String losePrimarysHost(Clients clients) {
+        Kubectl.Pod old = kubectl.pods(selector() + ",pgbaton.io/role=primary").getFirst();
+        List<Kubectl.Pod> survivors = clients.podsOutside(old.node());
+        Instant began = Instant.now();
+        Hosts.kube("kill", old.node());
+        Kubectl.await(
+                "a new primary",
+                () ->
+                        kubectl.pods(selector() + ",pgbaton.io/role=primary").stream()
+                                .anyMatch(pod -> !pod.name().equals(old.name())));
+        clients.awaitWrites(survivors);
+        System.out.printf(
+                "power loss of %s: clients on the other hosts waited at most %s (target: 12 s)%n",
+                old.node(),
+                NodeFailure.seconds(Clients.longestGap(clients.writes(survivors), began)));
+        return old.node();
     }
 
     /** Changes fields of the spec, given as YAML. */
@@ -149,7 +180,9 @@ record ResourceCluster(Kubectl kubectl, String name) {
                 () -> {
                     JsonNode status = status();
                     return status.path("summary").asText().equals("Healthy")
-                            && describe(status, "FailoverPossible").startsWith("True");
+                            // Four nodes on three hosts share one.
+                            && describe(status, "FailoverPossible")
+                                    .matches("(?s)(True|False Shared).*");
                 });
     }
 
