@@ -175,7 +175,9 @@ abstract class OperatorBackupTest {
     void shouldBackUpAndRestoreWithWalG() {
         // Given
         assumeTrue(
-                SHOP.run("exec", "orders-0", "--", "ls", "/usr/local/bin").contains("wal-g"),
+                SHOP.run("exec", "orders-0", "--", "ls", "/usr/local/bin")
+                        .lines()
+                        .anyMatch("wal-g"::equals),
                 "no wal-g is on the PATH");
         Instant began = Instant.now();
         ORDERS.edit("restore: null, backup: { engine: wal-g }");
