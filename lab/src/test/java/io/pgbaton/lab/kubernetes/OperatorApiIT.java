@@ -402,7 +402,7 @@ class OperatorApiIT {
         orders.awaitCondition(
                 "Accepted",
                 "False AuthorityMissing: Secret pgbaton-system/pgbaton-authority is missing");
-        assertThat(orders.primary()).isEqualTo("orders-0");
+        awaitPrimary(orders, "orders-0");
         assertThat(List.of(orders.secret("app", "ca.crt"), LAB.secret("etcd", "ca.crt")))
                 .containsOnly(authority);
         assertThat(SYSTEM.run("get", "events", "--field-selector=type=Warning"))

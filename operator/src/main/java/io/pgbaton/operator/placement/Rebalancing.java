@@ -31,9 +31,11 @@ public final class Rebalancing {
 
     /**
      * @param pods the size of the group
+     * @param spread the number of its hosts and zones
      * @param uid the UID of the chosen pod; null if none fitted
      */
-    private record Attempt(Set<String> targets, int pods, @Nullable String uid, Instant at) {}
+    private record Attempt(
+            Set<String> targets, int pods, long spread, @Nullable String uid, Instant at) {}
 
     /**
      * @param fits tells whether a pod's volumes and requests allow a host; it may be slow
@@ -43,8 +45,8 @@ public final class Rebalancing {
     }
 
     /**
-     * Returns the pod to replace, until it is gone. If the scheduler does not use the better host
-     * for its replacement, no other pod is chosen until the better hosts change.
+     * Returns the pod to replace, until it is gone. If the scheduler does not use a better host for
+     * its replacement, no other pod is chosen until the better hosts change.
      */
     public Optional<Pod> next(
             List<Pod> group, Predicate<Pod> movable, Placement placement, Instant now) {
@@ -64,7 +66,8 @@ public final class Rebalancing {
         }
         Set<String> targets =
                 moves.stream().map(move -> move.to().name()).collect(Collectors.toSet());
-        if (last != null && last.targets().equals(targets)) {
+        long spread = spread(group, placement);
+        if (last != null && last.targets().equals(targets) && spread <= last.spread()) {
             Optional<Pod> chosen =
                     group.stream()
                             .filter(pod -> pod.getMetadata().getUid().equals(last.uid()))
@@ -83,9 +86,15 @@ public final class Rebalancing {
                 new Attempt(
                         targets,
                         group.size(),
+                        spread,
                         pod.map(one -> one.getMetadata().getUid()).orElse(null),
                         now);
         return pod;
+    }
+
+    private static long spread(List<Pod> group, Placement placement) {
+        return group.stream().map(pod -> pod.getSpec().getNodeName()).distinct().count()
+                + group.stream().map(placement::zone).distinct().count();
     }
 
     private static List<Move> improvements(

@@ -58,6 +58,19 @@ class RebalancingTest {
     }
 
     @Test
+    void shouldContinueIfAPodWentToAHostThatWasUncordonedMeanwhile() {
+        // Given
+        assertThat(next(moves, List.of(pod("a", "h1"), pod("b", "h1"), pod("c", "h1")), 0))
+                .contains("a");
+
+        // When
+        List<Pod> pods = List.of(pod("a2", "h3"), pod("b", "h1"), pod("c", "h1"));
+
+        // Then
+        assertThat(next(moves, pods, 1)).contains("b");
+    }
+
+    @Test
     void shouldMoveAgainAfterTheNextDrain() {
         // Given
         next(moves, DOUBLED, 0);
