@@ -359,6 +359,8 @@ spec:
               fieldPath: metadata.name
         - name: PGBATON_ONLY_CLUSTER
           value: shop-orders-644f7b8c
+        - name: PGBATON_EVENTS_VIA_ETCD
+          value: "true"
         - name: QUARKUS_HTTP_HOST
           value: 0.0.0.0
         - name: PGBATON_HTTP_TLS_CERTIFICATE

@@ -27,6 +27,10 @@ public interface SchedulerConfig {
      */
     Optional<String> onlyCluster();
 
+    /** Returns whether events are written to a queue in etcd instead of Kafka. */
+    @WithDefault("false")
+    boolean eventsViaEtcd();
+
     /**
      * Returns whether a new cluster, or one whose repository has no backup, is backed up at once
      * instead of at the next scheduled time.

@@ -2,6 +2,8 @@ package io.pgbaton.scheduler;
 
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
+import io.pgbaton.cluster.relay.EventQueue;
+import io.pgbaton.cluster.relay.EventQueueWriter;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterFeed;
 import io.pgbaton.cluster.store.ClusterView;
@@ -13,6 +15,7 @@ import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.PgDialer;
+import io.pgbaton.events.Event;
 import io.pgbaton.operations.alerts.AlertBoard;
 import io.pgbaton.scheduler.work.BackupContext;
 import io.pgbaton.scheduler.work.SchedulerElection;
@@ -47,7 +50,8 @@ public class SchedulerService {
     private final NodeDialer dialer;
     private final Map<String, SchedulerElection> elections = new ConcurrentHashMap<>();
     private @Nullable Store store;
-    private @Nullable EventPublisher events;
+    private @Nullable AutoCloseable events;
+    private @Nullable Consumer<Event> publisher;
     private @Nullable ClusterFeed feed;
 
     SchedulerService(
@@ -65,20 +69,32 @@ public class SchedulerService {
 
     void start(@Observes StartupEvent event) {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
-        EventPublisher publisher =
-                new EventPublisher(kafka, "/pgbaton/backup-scheduler/" + config.instance());
+        publisher = openEvents(opened);
         Consumer<ClusterView> listener = ClusterHosts.cachingListener(this::accept);
         ClusterFeed views =
                 config.onlyCluster()
                         .map(cluster -> ClusterFeed.ofCluster(opened, cluster, listener))
                         .orElseGet(() -> new ClusterFeed(opened, listener));
         store = opened;
-        events = publisher;
         feed = views;
         views.start();
         LOG.infof(
                 "started instance=%s etcd=%s kafka=%s",
-                config.instance(), config.etcd().endpoints(), kafka);
+                config.instance(),
+                config.etcd().endpoints(),
+                config.eventsViaEtcd() ? "none" : kafka);
+    }
+
+    private Consumer<Event> openEvents(Store opened) {
+        if (config.eventsViaEtcd()) {
+            EventQueueWriter writer = EventQueueWriter.start(opened, EventQueue.BACKUPS);
+            events = writer;
+            return writer::publish;
+        }
+        EventPublisher sender =
+                new EventPublisher(kafka, "/pgbaton/backup-scheduler/" + config.instance());
+        events = sender;
+        return sender::publish;
     }
 
     void stop(@Observes ShutdownEvent event) throws Exception {
@@ -125,15 +141,15 @@ public class SchedulerService {
     }
 
     private BackupContext context(String cluster, Store opened, LeaderGuard fence) {
-        EventPublisher publisher = Objects.requireNonNull(events);
+        Consumer<Event> publish = Objects.requireNonNull(publisher);
         ClusterFeed views = Objects.requireNonNull(feed);
         return new BackupContext(
                 cluster,
                 opened,
                 new IdentifyingDialer(
                         dialer, () -> views.view(cluster).map(ClusterView::servers).orElse(null)),
-                new AlertBoard(opened, cluster, fence, publisher::publish),
-                publisher::publish,
+                new AlertBoard(opened, cluster, fence, publish),
+                publish,
                 config.drill().folder(),
                 config.immediateFirstBackup(),
                 Clock.systemUTC());

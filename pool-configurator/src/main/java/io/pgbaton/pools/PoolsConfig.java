@@ -33,6 +33,10 @@ public interface PoolsConfig {
      */
     Optional<String> onlyCluster();
 
+    /** Returns whether events are written to a queue in etcd instead of Kafka. */
+    @WithDefault("false")
+    boolean eventsViaEtcd();
+
     /** Returns the file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
     Optional<Path> hostsFile();
 

@@ -3,6 +3,8 @@ package io.pgbaton.pools;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
+import io.pgbaton.cluster.relay.EventQueue;
+import io.pgbaton.cluster.relay.EventQueueWriter;
 import io.pgbaton.cluster.store.ClusterFeed;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Configurator;
@@ -14,6 +16,7 @@ import io.pgbaton.connect.dns.ClusterHosts;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.PgDialer;
+import io.pgbaton.events.Event;
 import io.pgbaton.pools.adapter.http.MeasuredPool;
 import io.pgbaton.pools.adapter.store.StoredEpochs;
 import io.pgbaton.pools.adapter.store.StoredPauses;
@@ -55,7 +58,7 @@ public class PoolsService {
     private final NodeDialer dialer;
     private final PoolHosts hosts;
     private @Nullable Store store;
-    private @Nullable EventPublisher events;
+    private @Nullable AutoCloseable events;
     private @Nullable PoolFleet fleet;
     private @Nullable ClusterFeed feed;
     private @Nullable Registration registration;
@@ -75,8 +78,7 @@ public class PoolsService {
 
     void start(@Observes StartupEvent event) {
         Store opened = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
-        EventPublisher publisher =
-                new EventPublisher(kafka, "/pgbaton/pool-configurator/" + config.instance());
+        Consumer<Event> publisher = openEvents(opened);
         PoolFleet pools =
                 new PoolFleet(
                         pool -> config.pools().map(own -> own.contains(pool)).orElse(true),
@@ -96,7 +98,6 @@ public class PoolsService {
                         .orElseGet(() -> new ClusterFeed(opened, listener));
         String id = config.onlyCluster().map(Configurator::idPrefix).orElse("") + config.instance();
         store = opened;
-        events = publisher;
         fleet = pools;
         feed = views;
         views.start();
@@ -109,7 +110,21 @@ public class PoolsService {
                         Key.knownConfigurator(id));
         LOG.infof(
                 "started instance=%s etcd=%s kafka=%s",
-                config.instance(), config.etcd().endpoints(), kafka);
+                config.instance(),
+                config.etcd().endpoints(),
+                config.eventsViaEtcd() ? "none" : kafka);
+    }
+
+    private Consumer<Event> openEvents(Store opened) {
+        if (config.eventsViaEtcd()) {
+            EventQueueWriter writer = EventQueueWriter.start(opened, EventQueue.POOLS);
+            events = writer;
+            return writer::publish;
+        }
+        EventPublisher sender =
+                new EventPublisher(kafka, "/pgbaton/pool-configurator/" + config.instance());
+        events = sender;
+        return sender::publish;
     }
 
     void stop(@Observes ShutdownEvent event) throws Exception {
@@ -133,7 +148,7 @@ public class PoolsService {
         return views != null && views.loaded();
     }
 
-    private PoolWorker worker(PoolIdentity identity, Store opened, EventPublisher publisher) {
+    private PoolWorker worker(PoolIdentity identity, Store opened, Consumer<Event> publisher) {
         AtomicReference<@Nullable PoolWorker> self = new AtomicReference<>();
         PoolAccess access =
                 new PoolAccessFactory(dialer, opened, config, () -> wake(self.get())).of(identity);
@@ -155,7 +170,7 @@ public class PoolsService {
                                         opened,
                                         Key.pause(identity.cluster(), identity.pool()),
                                         config.instance()),
-                                publisher::publish,
+                                publisher,
                                 new MeasuredPool(meters, identity),
                                 new SteadyClock()),
                         config.pause().bound(),

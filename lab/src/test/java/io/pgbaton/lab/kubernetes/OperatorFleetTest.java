@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.domain.FleetLedger;
+import io.pgbaton.cluster.relay.EventQueue;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import java.util.HashMap;
@@ -84,6 +85,8 @@ abstract class OperatorFleetTest {
                             "get --prefix /pgbaton/v1/clusters/",
                             "put " + other + "switchover {}",
                             "put /pgbaton/v1/pools/" + CRM_ORDERS.id() + "/orders-pool-0 {}",
+                            "put " + EventQueue.POOLS.prefix(CRM_ORDERS.id()) + "1 {}",
+                            "put " + EventQueue.BACKUPS.prefix(ORDERS.id()) + "1 {}",
                             "put " + own + "spec {}",
                             "del " + own + "topology",
                             "user list")) {

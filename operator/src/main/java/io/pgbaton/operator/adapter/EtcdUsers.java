@@ -1,5 +1,6 @@
 package io.pgbaton.operator.adapter;
 
+import io.pgbaton.cluster.relay.EventQueue;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Configurator;
 import io.pgbaton.cluster.store.Key;
@@ -59,6 +60,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
                 Stream.of(
                                 Key.poolsPrefix(cluster),
                                 Key.pausesPrefix(cluster),
+                                EventQueue.POOLS.prefix(cluster),
                                 Key.poolClaim(cluster, "").path(),
                                 Key.byHand(cluster, "").path(),
                                 Key.configurator(Configurator.idPrefix(cluster)).path(),
@@ -69,6 +71,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
                 Stream.concat(
                         Stream.of(
                                 writeBelow(BackupKeys.prefix(cluster)),
+                                writeBelow(EventQueue.BACKUPS.prefix(cluster)),
                                 writeBelow(AuditKeys.ENTRIES + cluster + "/"),
                                 new Grant(Key.alertsPrefix(cluster), true, false)),
                         SCHEDULER_ALERTS.stream()

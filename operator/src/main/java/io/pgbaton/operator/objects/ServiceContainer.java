@@ -19,6 +19,7 @@ final class ServiceContainer {
                 .addToEnv(
                         Pods.field("PGBATON_INSTANCE", "metadata.name"),
                         variable("PGBATON_ONLY_CLUSTER", blueprint.names().cluster()),
+                        variable("PGBATON_EVENTS_VIA_ETCD", "true"),
                         variable("QUARKUS_HTTP_HOST", "0.0.0.0"),
                         variable("PGBATON_HTTP_TLS_CERTIFICATE", Pods.TLS + "/tls.crt"),
                         variable("PGBATON_HTTP_TLS_KEY", Pods.TLS + "/tls.key"),
