@@ -28,7 +28,7 @@ spec:
           image: pgbaton/postgres:0.6.0
           env:
             - { name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
-            - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: pgbaton-passwords, key: app } } }
+            - { name: PGPASSWORD, valueFrom: { secretKeyRef: { name: orders-app, key: password } } }
             - name: CONNECTION
               value: >-
                 host=orders-rw,orders-rw hostaddr=$(ORDERS_RW_SERVICE_HOST), port=6432 dbname=orders user=app
@@ -66,6 +66,6 @@ spec:
             - { name: record, mountPath: /record }
       volumes:
         - name: authority
-          secret: { secretName: pgbaton-pgbouncer, items: [{ key: ca.crt, path: ca.crt }] }
+          secret: { secretName: orders-app, items: [{ key: ca.crt, path: ca.crt }] }
         - name: record
           emptyDir: {}

@@ -15,7 +15,7 @@ shift 2
 
 kube=$here/lab/kubernetes/kube
 work=$here/target/kubernetes
-all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorFailoverIT,OperatorTest
+all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorFailoverIT,OperatorTest,ThreeNodeOverlayTest
 
 start_cluster() {
     "$kube" install
@@ -83,7 +83,7 @@ demo:1:--keep)
     start_cluster
     run_demo
     trap - EXIT
-    say "the cluster is still running: use it with '$kube kubectl -n pgbaton-lab ...', and remove it with '$kube down'"
+    say "the cluster is still running: use it with '$kube kubectl -n shop ...', and remove it with '$kube down'"
     ;;
 *)
     if [[ $action == test ]]; then

@@ -1,7 +1,11 @@
 package io.pgbaton.lab.kubernetes;
 
 import io.pgbaton.lab.kubernetes.Kubectl.Pod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,6 +41,21 @@ record Clients(Kubectl kubectl) {
         boolean reconnects() {
             return client.endsWith("/short");
         }
+    }
+
+    /** Returns the clients' manifest, which is written for a BatonCluster named orders. */
+    static String manifest() {
+        try {
+            return Files.readString(Path.of("kubernetes/clients.yaml"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits until all clients run and write. */
+    void awaitStart() {
+        kubectl.awaitRollout("daemonset/clients");
+        awaitWrites(pods());
     }
 
     /** Returns the clients' pods, one for each node. */

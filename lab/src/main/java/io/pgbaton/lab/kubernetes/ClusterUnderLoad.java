@@ -2,7 +2,6 @@ package io.pgbaton.lab.kubernetes;
 
 import io.pgbaton.lab.kubernetes.Clients.Write;
 import io.pgbaton.lab.kubernetes.Kubectl.Pod;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,80 +9,58 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A Kustomize overlay deployed on the Kubernetes cluster that PGBATON_TEST_KUBECONFIG names, with
- * clients that write continuously. The nodes must have the images from {@code ./pgbaton images},
- * and the working directory must be the lab module's.
- *
- * @param overlay its directory, relative to the checkout
+ * A cluster on the Kubernetes cluster that PGBATON_TEST_KUBECONFIG names, with clients that write
+ * continuously.
  */
-record ClusterUnderLoad(String overlay, Kubectl kubectl) {
+record ClusterUnderLoad(Installation installation) {
 
-    static ClusterUnderLoad of(String overlay, String namespace) {
-        return new ClusterUnderLoad(overlay, new Kubectl(namespace));
+    static ClusterUnderLoad ofChart() {
+        return new ClusterUnderLoad(new ChartInstallation(new Kubectl("shop")));
+    }
+
+    static ClusterUnderLoad ofOverlay(String overlay, String namespace) {
+        return new ClusterUnderLoad(new OverlayInstallation(overlay, new Kubectl(namespace)));
+    }
+
+    Kubectl kubectl() {
+        return installation.kubectl();
     }
 
     Clients clients() {
-        return new Clients(kubectl);
+        return new Clients(kubectl());
     }
 
     /** Returns once all pods are ready and the clients on every node write. */
     void begin() {
-        deploy();
-        awaitClients();
+        installation.deploy();
+        clients().awaitStart();
+        awaitHealthy();
     }
 
     /** Like {@link #begin}, but with clients on only one node, which needs less CPU. */
     void beginWithClientsOn(String node) {
-        deploy();
+        installation.deploy();
         String selector =
                 """
                 {"spec": {"template": {"spec": {"nodeSelector": {"kubernetes.io/hostname": "%s"}}}}}
                 """;
-        kubectl.run("patch", "daemonset/clients", "--patch", selector.formatted(node));
-        awaitRollout("daemonset/clients");
+        kubectl().run("patch", "daemonset/clients", "--patch", selector.formatted(node));
+        kubectl().awaitRollout("daemonset/clients");
         Kubectl.await("the other clients to stop", () -> clients().pods().size() == 1);
-        awaitClients();
-    }
-
-    private void deploy() {
-        kubectl.run("apply", "-k", Path.of("..", overlay).toString());
-        awaitRollouts();
-        kubectl.run("apply", "-f", "kubernetes/clients.yaml");
-    }
-
-    private void awaitClients() {
-        awaitRollout("daemonset/clients");
-        awaitWrites();
+        clients().awaitStart();
         awaitHealthy();
     }
 
-    /**
-     * Acknowledges the last failover, which would block the next, and waits until no alert fires.
-     */
     void awaitHealthy() {
-        Kubectl.await(
-                "a healthy cluster",
-                () -> {
-                    kubectl.pgbaton("release", "--ack");
-                    kubectl.pgbaton("status", "--wait", "1m");
-                    return true;
-                });
+        installation.awaitHealthy();
     }
 
-    /** Deletes the namespace. Its pods are not given time for a switchover. */
+    void awaitPods() {
+        installation.awaitPods();
+    }
+
     void end() {
-        kubectl.run("delete", "deploy,statefulset,daemonset", "--all", "--cascade=orphan");
-        kubectl.run("delete", "replicasets", "--all", "--cascade=orphan");
-        kubectl.run("delete", "pods", "--all", "--grace-period=1", "--wait=false");
-        kubectl.run("delete", "namespace", kubectl.namespace(), Kubectl.TIMEOUT);
-    }
-
-    void awaitRollouts() {
-        kubectl.run("get", "deploy,statefulset", "-o", "name").lines().forEach(this::awaitRollout);
-    }
-
-    void awaitRollout(String set) {
-        kubectl.run("rollout", "status", set, Kubectl.TIMEOUT);
+        installation.remove();
     }
 
     /** Waits until exactly one pod is labeled as the primary. */
@@ -98,7 +75,7 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
                 "a primary",
                 () -> {
                     found.clear();
-                    found.addAll(kubectl.pods("pgbaton.io/role=primary"));
+                    found.addAll(kubectl().pods("pgbaton.io/role=primary"));
                     return found.size() == 1 && !found.getFirst().name().equals(old);
                 });
         return found.getFirst();
@@ -107,7 +84,7 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
     /** Kills the server at once, as a bug or the out-of-memory killer would. */
     void killPostmaster(String node) {
         String pid = "kill -9 $(head -n 1 /var/lib/postgresql/data/postmaster.pid)";
-        kubectl.run("exec", node, "--container=postgres", "--", "bash", "-c", pid);
+        kubectl().run("exec", node, "--container=postgres", "--", "bash", "-c", pid);
     }
 
     /** Waits until another node is the primary, this one streams, and the clients write. */
@@ -124,7 +101,7 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
     /** Waits until each standby connects to the primary by address, and so needs no DNS. */
     void awaitStandbyAddresses() {
         String sql = "select conninfo like '%hostaddr=%' from pg_stat_wal_receiver";
-        for (Pod standby : kubectl.pods("pgbaton.io/role=standby")) {
+        for (Pod standby : kubectl().pods("pgbaton.io/role=standby")) {
             Kubectl.await(
                     "hostaddr in the primary_conninfo of " + standby.name(),
                     () -> query(standby.name(), sql).equals(List.of("t")));
@@ -150,7 +127,8 @@ record ClusterUnderLoad(String overlay, Kubectl kubectl) {
     }
 
     private List<String> query(String node, String sql) {
-        return kubectl.run(
+        return kubectl()
+                .run(
                         "exec",
                         node,
                         "--container=postgres",

@@ -6,6 +6,10 @@ import io.pgbaton.cluster.store.Json;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,11 +111,25 @@ record Kubectl(String program, String kubeconfig, String namespace) {
                 .toList();
     }
 
-    /** Runs the pgbaton command, as its users do. */
-    String pgbaton(String... words) {
-        List<String> all =
-                new ArrayList<>(List.of("exec", "deploy/backup-scheduler", "--", "pgbaton"));
-        all.addAll(List.of(words));
-        return run(all.toArray(String[]::new));
+    /** Applies a manifest. */
+    void apply(String manifest) {
+        try {
+            Path file =
+                    Files.writeString(
+                            Files.createTempFile(Path.of("target"), namespace, ".yaml"), manifest);
+            run("apply", "--filename=" + file);
+            Files.delete(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Waits for the rollout of each Deployment and StatefulSet. */
+    void awaitRollouts() {
+        run("get", "deploy,statefulset", "--output=name").lines().forEach(this::awaitRollout);
+    }
+
+    void awaitRollout(String set) {
+        run("rollout", "status", set, TIMEOUT);
     }
 }

@@ -25,7 +25,7 @@ record NodeFailure(ClusterUnderLoad cluster, Pod primary, Pod pool, List<Pod> su
      */
     static NodeFailure prepare(ClusterUnderLoad cluster) {
         Kubectl kubectl = cluster.kubectl();
-        cluster.awaitRollouts();
+        cluster.awaitPods();
         Pod primary = cluster.primary();
         placeOne(new Kubectl("kube-system"), "k8s-app=kube-dns", primary.node());
         Pod pool = placeOne(kubectl, POOLS, primary.node());
@@ -72,6 +72,17 @@ record NodeFailure(ClusterUnderLoad cluster, Pod primary, Pod pool, List<Pod> su
         return primary.node();
     }
 
+    /** Drains the node, and leaves it cordoned. */
+    void drain() {
+        cluster.kubectl()
+                .run(
+                        "drain",
+                        node(),
+                        "--ignore-daemonsets",
+                        "--delete-emptydir-data",
+                        Kubectl.TIMEOUT);
+    }
+
     /** Waits until the node's PgBouncer has left the Service, and returns when that was seen. */
     Instant awaitPoolRemoved() {
         Kubectl.await(
@@ -107,7 +118,7 @@ record NodeFailure(ClusterUnderLoad cluster, Pod primary, Pod pool, List<Pod> su
     void awaitRecovery() {
         cluster.awaitStandby(primary.name());
         awaitPoolBack();
-        cluster.awaitRollouts();
+        cluster.awaitPods();
     }
 
     /** Describes what the clients on the other nodes have seen since a time. */

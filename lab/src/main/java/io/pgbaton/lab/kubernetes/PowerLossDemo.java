@@ -21,10 +21,9 @@ public final class PowerLossDemo {
 
     /** Returns the number of lost writes. */
     private static int run() {
-        ClusterUnderLoad cluster =
-                ClusterUnderLoad.of("k8s/overlays/lab-three-nodes", "pgbaton-lab");
+        ClusterUnderLoad cluster = ClusterUnderLoad.ofChart();
         print(
-                "Deploying k8s/overlays/lab-three-nodes, and four clients on each node. This takes a few minutes.");
+                "Installing the Helm chart, k8s/orders.yaml, and four clients on each node. This takes a few minutes.");
         cluster.begin();
         NodeFailure failure = NodeFailure.prepare(cluster);
         print(
@@ -32,6 +31,7 @@ public final class PowerLossDemo {
                         .run(
                                 "get",
                                 "pods",
+                                "--all-namespaces",
                                 "--sort-by=.spec.nodeName",
                                 "--output=custom-columns=NODE:.spec.nodeName,POD:.metadata.name"));
         print(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -117,6 +118,19 @@ class ChartTest {
                 .filteredOn(resources -> resources.at("/requests/cpu").asText().equals("2"))
                 .hasSize(workloads)
                 .allMatch(resources -> resources.path("limits").has("memory"));
+    }
+
+    @Test
+    void shouldAcceptTheValuesOfTheProductionPage(@TempDir Path directory) throws IOException {
+        // Given
+        String page = Files.readString(Path.of("../docs/kubernetes-production.md"));
+        Path values = directory.resolve("values.yaml");
+        Files.writeString(values, page.split("```(yml)?", 3)[1]);
+
+        // When, Then
+        assertThat(render("--values=" + values))
+                .map(ChartTest::kind)
+                .contains("NetworkPolicy", "PodMonitor", "PrometheusRule");
     }
 
     /** Helm can read only files inside the chart, so it has a copy. */

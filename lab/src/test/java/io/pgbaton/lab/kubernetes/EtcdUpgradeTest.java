@@ -32,7 +32,7 @@ class EtcdUpgradeTest {
     private static final String DEBIAN_VERSION = "3.5.16";
     private static final List<String> MEMBERS = List.of("etcd-0", "etcd-1", "etcd-2");
     private static final ClusterUnderLoad CLUSTER =
-            ClusterUnderLoad.of("lab/kubernetes/debian-etcd", "pgbaton-lab");
+            ClusterUnderLoad.ofOverlay("lab/kubernetes/debian-etcd", "pgbaton-lab");
     private static final Kubectl KUBECTL = CLUSTER.kubectl();
 
     @BeforeAll
@@ -66,7 +66,7 @@ class EtcdUpgradeTest {
 
         // When
         KUBECTL.run("apply", "-k", "kubernetes/one-node");
-        CLUSTER.awaitRollouts();
+        CLUSTER.awaitPods();
 
         // Then
         CLUSTER.awaitHealthy();

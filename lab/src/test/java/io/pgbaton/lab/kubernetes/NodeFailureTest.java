@@ -1,5 +1,6 @@
 package io.pgbaton.lab.kubernetes;
 
+import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
 import static io.pgbaton.lab.kubernetes.Hosts.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,15 +17,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * Tests failures of the Kubernetes node that runs the primary, on the three-node cluster of {@code
- * ./pgbaton test kubernetes}. Times are printed, not asserted.
+ * Tests the chart with failures of the Kubernetes node that runs the primary, on the three-node
+ * cluster of {@code ./pgbaton test kubernetes}. Times are printed, not asserted.
  */
 @EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NodeFailureTest {
 
-    private static final ClusterUnderLoad CLUSTER =
-            ClusterUnderLoad.of("k8s/overlays/lab-three-nodes", "pgbaton-lab");
+    private static final ClusterUnderLoad CLUSTER = ClusterUnderLoad.ofChart();
     private static final Kubectl KUBECTL = CLUSTER.kubectl();
 
     @BeforeAll
@@ -89,12 +89,7 @@ class NodeFailureTest {
 
         // When
         Instant began = Instant.now();
-        KUBECTL.run(
-                "drain",
-                failure.node(),
-                "--ignore-daemonsets",
-                "--delete-emptydir-data",
-                Kubectl.TIMEOUT);
+        failure.drain();
         Duration drained = Duration.between(began, Instant.now());
 
         // Then
@@ -104,7 +99,8 @@ class NodeFailureTest {
         failure.awaitRecovery();
         assertThat(CLUSTER.clients().failedSince(began))
                 .allMatch(write -> write.pool().equals(failure.pool().address()));
-        assertThat(KUBECTL.pods("app.kubernetes.io/name=health-monitor"))
+        CLUSTER.awaitHealthy();
+        assertThat(SYSTEM.pods("app.kubernetes.io/name=health-monitor"))
                 .extracting(Pod::node)
                 .doesNotHaveDuplicates();
     }
@@ -129,7 +125,7 @@ class NodeFailureTest {
 
             // Then
             failure.awaitPoolRemoved();
-            assertThat(routing(failure.pool())).doesNotContain("host=" + next.name() + " ");
+            assertThat(routing(failure.pool())).doesNotContain("host=" + next.name() + ".");
             assertThat(KUBECTL.pods(NodeFailure.POOLS)).allMatch(Pod::ready);
             CLUSTER.clients().awaitNewConnections(CLUSTER.clients().pods());
         } finally {
@@ -142,9 +138,9 @@ class NodeFailureTest {
     @Order(5)
     void shouldAddANewPoolPodToTheServiceWithoutACoordinator() {
         // Given
-        KUBECTL.run("scale", "deploy/failover-coordinator", "--replicas=0");
+        SYSTEM.run("scale", "deploy/failover-coordinator", "--replicas=0");
         try {
-            KUBECTL.run(
+            SYSTEM.run(
                     "wait",
                     "--for=delete",
                     "pods",
@@ -152,7 +148,7 @@ class NodeFailureTest {
                     Kubectl.TIMEOUT);
 
             // When
-            KUBECTL.run("delete", "pod", "pgbouncer-0");
+            KUBECTL.run("delete", "pod", "orders-pool-0");
 
             // Then
             Kubectl.await(
@@ -160,7 +156,7 @@ class NodeFailureTest {
                     () -> KUBECTL.endpoints(NodeFailure.SERVICE).size() == 2);
             CLUSTER.awaitWrites();
         } finally {
-            KUBECTL.run("scale", "deploy/failover-coordinator", "--replicas=2");
+            SYSTEM.run("scale", "deploy/failover-coordinator", "--replicas=2");
         }
     }
 
@@ -219,7 +215,7 @@ class NodeFailureTest {
     private static void assertPoolReturnsRerouted(NodeFailure failure) {
         String primary = CLUSTER.primary().name();
         failure.awaitPoolBack();
-        assertThat(routing(failure.pool())).contains("host=" + primary + " ");
+        assertThat(routing(failure.pool())).contains("host=" + primary + ".");
         failure.awaitRecovery();
     }
 
@@ -229,8 +225,9 @@ class NodeFailureTest {
                 pool.name(),
                 "--container=pgbouncer",
                 "--",
-                "cat",
-                "/run/pgbouncer/databases.ini");
+                "sh",
+                "-c",
+                "cat $PGBOUNCER_FRAGMENT");
     }
 
     private static void report(String name, NodeFailure failure, Instant began, String more) {

@@ -470,7 +470,7 @@ class ObjectsTest {
     }
 
     /**
-     * Overlays do not change the Job's image; docs/kubernetes-production.md uses this sed command
+     * Overlays do not change the Job's image; docs/kubernetes-kustomize.md uses this sed command
      * instead.
      */
     @ParameterizedTest

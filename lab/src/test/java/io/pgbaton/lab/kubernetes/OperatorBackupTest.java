@@ -41,7 +41,7 @@ abstract class OperatorBackupTest {
 
     @Test
     @Order(1)
-    void shouldEnableBackupsWithOneSwitchoverAndFollowTheSchedule() throws IOException {
+    void shouldEnableBackupsWithOneSwitchoverAndFollowTheSchedule() {
         // Given
         CLIENTS.start();
         Instant began = Instant.now();

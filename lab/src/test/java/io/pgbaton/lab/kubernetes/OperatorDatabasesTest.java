@@ -3,7 +3,6 @@ package io.pgbaton.lab.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,7 @@ abstract class OperatorDatabasesTest {
     private static Instant began = Instant.EPOCH;
 
     @BeforeAll
-    static void create() throws IOException {
+    static void create() {
         ResourceCluster.createNamespaces("shop");
         ORDERS.create("database: orders");
         ORDERS.awaitSettled();

@@ -2,7 +2,6 @@ package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,7 @@ class OperatorFailoverIT {
     }
 
     @Test
-    void shouldWriteAgainAfterThePrimarysHostLosesPower() throws IOException {
+    void shouldWriteAgainAfterThePrimarysHostLosesPower() {
         // Given: a new cluster that has its parameters without a switchover
         assertThat(ORDERS.condition("FailoverPossible")).startsWith("True");
         assertThat(

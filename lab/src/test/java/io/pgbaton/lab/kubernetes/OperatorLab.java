@@ -142,8 +142,7 @@ final class OperatorLab implements AutoCloseable {
 
     /** Returns the cluster orders in a new namespace. Its resource does not exist yet. */
     ResourceCluster orders(String namespace) {
-        system.run("create", "namespace", namespace);
-        system.run("label", "namespace", namespace, ResourceCluster.RESTRICTED);
+        ChartRelease.createNamespace(api.kubectl(namespace));
         return new ResourceCluster(api.kubectl(namespace), "orders");
     }
 

@@ -3,7 +3,6 @@ package io.pgbaton.lab.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -70,7 +69,7 @@ abstract class OperatorLifecycleTest {
 
     @Test
     @Order(2)
-    void shouldApplyEditsWithOneSwitchoverAndNoFailedStatement() throws IOException {
+    void shouldApplyEditsWithOneSwitchoverAndNoFailedStatement() {
         // Given
         CLIENTS.start();
         Instant began = Instant.now();

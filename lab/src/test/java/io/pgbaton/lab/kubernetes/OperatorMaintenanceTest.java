@@ -4,7 +4,6 @@ import static io.pgbaton.lab.kubernetes.ChartRelease.SYSTEM;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +120,7 @@ abstract class OperatorMaintenanceTest {
 
     @Test
     @Order(5)
-    void shouldReplaceLostPasswordsWhileClientsWrite() throws IOException {
+    void shouldReplaceLostPasswordsWhileClientsWrite() {
         // Given
         CLIENTS.start();
         Instant began = Instant.now();
@@ -183,7 +182,7 @@ abstract class OperatorMaintenanceTest {
     @Test
     @Order(7)
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // Three drains and a power loss on two cores.
-    void shouldFailOverAHostAfterEveryHostWasDrained() throws IOException {
+    void shouldFailOverAHostAfterEveryHostWasDrained() {
         // Given
         for (String host : List.of("node-1", "node-2", "node-3")) {
             SHOP.run(

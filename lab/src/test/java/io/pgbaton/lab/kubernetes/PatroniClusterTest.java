@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 class PatroniClusterTest {
 
     private static final ClusterUnderLoad CLUSTER =
-            ClusterUnderLoad.of("lab/kubernetes/patroni", "pgbaton-patroni");
+            ClusterUnderLoad.ofOverlay("lab/kubernetes/patroni", "pgbaton-patroni");
 
     private final Instant began = Instant.now();
 
@@ -41,7 +41,7 @@ class PatroniClusterTest {
         String before = CLUSTER.primary().name();
 
         // When
-        CLUSTER.kubectl().pgbaton("switchover");
+        CLUSTER.installation().pgbaton("switchover");
 
         // Then
         CLUSTER.awaitStandby(before);

@@ -23,7 +23,7 @@ class RealClusterTest {
 
     private static final Path K8S = Path.of("../k8s");
     private static final ClusterUnderLoad CLUSTER =
-            ClusterUnderLoad.of("lab/kubernetes/one-node", "pgbaton-lab");
+            ClusterUnderLoad.ofOverlay("lab/kubernetes/one-node", "pgbaton-lab");
     private static final Kubectl KUBECTL = CLUSTER.kubectl();
 
     private final Instant began = Instant.now();
@@ -59,7 +59,7 @@ class RealClusterTest {
         for (String pod : List.of("pgbouncer-0", "pgbouncer-1")) {
             // When
             KUBECTL.run("delete", "pod", pod);
-            CLUSTER.awaitRollout("statefulset/pgbouncer");
+            KUBECTL.awaitRollout("statefulset/pgbouncer");
         }
 
         // Then
@@ -76,7 +76,7 @@ class RealClusterTest {
     void shouldRollOutNodesWhileClientsWrite() {
         // When
         KUBECTL.run("rollout", "restart", "statefulset/postgres");
-        CLUSTER.awaitRollout("statefulset/postgres");
+        KUBECTL.awaitRollout("statefulset/postgres");
 
         // Then
         CLUSTER.awaitWrites();
@@ -92,7 +92,7 @@ class RealClusterTest {
             KUBECTL.run("delete", "pod", pod);
 
             // Then
-            CLUSTER.awaitRollout("statefulset/etcd");
+            KUBECTL.awaitRollout("statefulset/etcd");
         }
         CLUSTER.awaitWrites();
         assertThat(CLUSTER.clients().failedSince(began)).isEmpty();

@@ -2,9 +2,6 @@ package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -12,15 +9,9 @@ import java.util.Set;
 /** Runs the clients of lab/kubernetes/clients.yaml against a resource named orders. */
 record ResourceClients(ResourceCluster cluster) {
 
-    void start() throws IOException {
-        cluster.apply(
-                Files.readString(Path.of("kubernetes/clients.yaml"))
-                        .replace(
-                                "name: pgbaton-passwords, key: app",
-                                "name: orders-app, key: password")
-                        .replace("pgbaton-pgbouncer", "orders-app"));
-        cluster.kubectl().run("rollout", "status", "daemonset/clients", Kubectl.TIMEOUT);
-        logs().awaitWrites(logs().pods());
+    void start() {
+        cluster.apply(Clients.manifest());
+        logs().awaitStart();
     }
 
     void assertUnharmedSince(Instant began) {

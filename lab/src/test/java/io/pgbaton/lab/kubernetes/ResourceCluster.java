@@ -5,11 +5,7 @@ import static org.awaitility.pollinterval.IterativePollInterval.iterative;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.pgbaton.lab.host.LabFailure;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -17,32 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** A cluster that a BatonCluster resource declares, as its user sees it. */
 record ResourceCluster(Kubectl kubectl, String name) {
-
-    static final String RESTRICTED = "pod-security.kubernetes.io/enforce=restricted";
 
     static ResourceCluster of(String namespace, String name) {
         return new ResourceCluster(new Kubectl(namespace), name);
     }
 
     static void createNamespaces(String... names) {
-        for (String name : names) {
-            Kubectl kubectl = new Kubectl(name);
-            kubectl.run("create", "namespace", name);
-            kubectl.run("label", "namespace", name, RESTRICTED);
-        }
+        Stream.of(names).map(Kubectl::new).forEach(ChartRelease::createNamespace);
     }
 
-    /** Deletes the resources first, so that no primary tries to switch over when its pod stops. */
     static void deleteNamespaces(String... names) {
-        for (String name : names) {
-            Kubectl kubectl = new Kubectl(name);
-            kubectl.run("delete", "batonclusters", "--all", Kubectl.TIMEOUT);
-            kubectl.run("delete", "namespace", name, Kubectl.TIMEOUT);
-        }
+        Stream.of(names).map(Kubectl::new).forEach(ChartRelease::deleteNamespace);
     }
 
     /**
@@ -63,14 +49,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
 
     /** Applies a manifest in the cluster's namespace. */
     void apply(String manifest) {
-        try {
-            Path file =
-                    Files.writeString(
-                            Files.createTempFile(Path.of("target"), name, ".yaml"), manifest);
-            kubectl.run("apply", "--filename=" + file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        kubectl.apply(manifest);
     }
 
     /** Creates a small cluster with one pool, and with these further fields of the spec. */

@@ -8,6 +8,8 @@ final class ChartRelease {
 
     static final Kubectl SYSTEM = new Kubectl("pgbaton-system");
 
+    static final String RESTRICTED = "pod-security.kubernetes.io/enforce=restricted";
+
     private ChartRelease() {}
 
     /**
@@ -19,19 +21,25 @@ final class ChartRelease {
                 Stream.concat(
                         Stream.of(action, "pgbaton", "../k8s/chart", "--create-namespace"),
                         Stream.of(options)));
-        awaitRollouts();
+        SYSTEM.awaitRollouts();
     }
 
     /** Installs the chart with its network policies, unless it is installed. */
     static void install() {
         helm("upgrade", "--install", "--set=networkPolicies.enabled=true");
-        SYSTEM.run("label", "namespace", SYSTEM.namespace(), ResourceCluster.RESTRICTED);
+        SYSTEM.run("label", "namespace", SYSTEM.namespace(), RESTRICTED);
     }
 
-    static void awaitRollouts() {
-        SYSTEM.run("get", "deploy,statefulset", "--output=name")
-                .lines()
-                .forEach(set -> SYSTEM.run("rollout", "status", set, Kubectl.TIMEOUT));
+    /** Creates a namespace for clusters, in which only restricted pods can run. */
+    static void createNamespace(Kubectl kubectl) {
+        kubectl.run("create", "namespace", kubectl.namespace());
+        kubectl.run("label", "namespace", kubectl.namespace(), RESTRICTED);
+    }
+
+    /** Deletes the resources first, so that no primary tries to switch over when its pod stops. */
+    static void deleteNamespace(Kubectl kubectl) {
+        kubectl.run("delete", "batonclusters", "--all", Kubectl.TIMEOUT);
+        kubectl.run("delete", "namespace", kubectl.namespace(), Kubectl.TIMEOUT);
     }
 
     static void uninstall() {
