@@ -28,7 +28,7 @@ import io.pgbaton.coordinator.adapter.ObservationAuthenticator;
 import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
-import io.pgbaton.coordinator.audit.AuditRelay;
+import io.pgbaton.coordinator.relay.AuditRelay;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.RoutineLogins;

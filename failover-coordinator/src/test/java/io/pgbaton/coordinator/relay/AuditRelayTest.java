@@ -1,4 +1,4 @@
-package io.pgbaton.coordinator.audit;
+package io.pgbaton.coordinator.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

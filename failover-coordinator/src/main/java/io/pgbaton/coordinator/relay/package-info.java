@@ -1,5 +1,5 @@
 /** Completes the entries of the audit log, and publishes them as events. */
 @NullMarked
-package io.pgbaton.coordinator.audit;
+package io.pgbaton.coordinator.relay;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.pgbaton.coordinator.audit;
+package io.pgbaton.coordinator.relay;
 
 import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Store;
