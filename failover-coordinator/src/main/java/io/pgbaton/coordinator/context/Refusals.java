@@ -39,6 +39,9 @@ public final class Refusals {
     private Instant since = Instant.EPOCH;
     private boolean called;
 
+    /** Whether the alert of a refusal may be firing. An earlier decider may have raised one without storing its refusal. */
+    private boolean mayBeFiring = true;
+
     public Refusals(RecoveryContext context, JournalStore book) {
         this.context = context;
         this.book = book;
@@ -51,8 +54,7 @@ public final class Refusals {
      *     prepare} relies on this value
      */
     public void report(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
-        Instant now = context.clock().instant();
-        if (veto != toldVeto) {
+        Instant now = context.clock().instant(); mayBeFiring = true; if (veto != toldVeto) {
             since = now;
             called = false;
         }
@@ -78,9 +80,11 @@ public final class Refusals {
         toldEpoch = Epoch.NONE;
     }
 
-    /** Removes the stored refusal and resolves its alert. */
-    public void clear() {
-        resolve(null);
+    /** Removes the stored refusal, and resolves the alerts of all refusals. */ public void clear() { resolve(null);
+ if (mayBeFiring) {
+   Arrays.stream(Veto.values()).forEach(veto -> Alert.ofCluster(context, veto.label()).clear());
+   mayBeFiring = false;
+ }
         toldVeto = null;
         toldNodes = Set.of();
         book.notices().refusal(null);

@@ -1,5 +1,8 @@
 package io.pgbaton.coordinator.context;
 
+import static org.awaitility.Awaitility.await;
+import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.store.Key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
@@ -54,6 +57,19 @@ class RefusalsTest {
 
         // Then
         assertThat(alerts()).containsExactly("on-hold");
+    }
+
+    @Test
+    void shouldResolveAnAlertWhoseRefusalWasNeverStored() {
+        // Given: the previous decider lost its lease between the two writes
+        Key<FiringAlert> key = Key.alert("orders", "not-adoptable", "orders");
+        fixture.store.put(key, new FiringAlert("orders", "not-adoptable", "critical", "", "", DeciderFixture.NOW));
+
+        // When
+        new Refusals(fixture.alerting(), fixture.book).clear();
+
+        // Then
+        await().until(() -> fixture.store.get(key).isEmpty());
     }
 
     private void refuse(Veto veto) {
