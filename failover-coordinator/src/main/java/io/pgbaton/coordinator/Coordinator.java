@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator;
 
+import java.util.function.BooleanSupplier;
+import io.pgbaton.coordinator.relay.EventRelay;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.cluster.access.Brokers;
@@ -97,6 +99,7 @@ public class Coordinator {
     private final FleetBudget fleet;
     private final Registration registration;
     private final AuditRelay audit;
+ private final EventRelay queuedEvents;
     private final PodDirectory pods;
 
     @Inject
@@ -180,23 +183,20 @@ public class Coordinator {
         fleetFeed.start();
         mirror.start();
         feed.start();
-        this.audit =
-                new AuditRelay(
-                        store,
-                        this::relaysAuditLog,
-                        publisher::publish,
-                        () -> publisher.queued() == 0 && !publisher.failing(),
-                        Clock.systemUTC());
-        publisher.onDelivery(audit::acknowledge);
-        audit.start();
+        BooleanSupplier idle = () -> publisher.queued() == 0 && !publisher.failing();
+ this.audit = new AuditRelay(store, this::relays, publisher::publish, idle, Clock.systemUTC());
+ this.queuedEvents = new EventRelay(store, this::relays, publisher::publish, idle, publisher::failing, Clock.systemUTC());
+ publisher.onDelivery(event -> { audit.acknowledge(event); queuedEvents.acknowledge(event); });
+ audit.start();
+ if (config.operatorPods()) { queuedEvents.start(); }
     }
 
     /**
-     * Returns whether this coordinator publishes an audit log. The global log and the logs of
+     * Returns whether this coordinator publishes a cluster's audit log and queued events. The global log and the logs of
      * removed clusters have no decider, so the first cluster's decider publishes them, or every
      * coordinator if there is no cluster.
      */
-    private boolean relaysAuditLog(String cluster) {
+    private boolean relays(String cluster) {
         return feed.loaded()
                 && Optional.ofNullable(elections.get(cluster))
                         .or(
@@ -381,7 +381,7 @@ public class Coordinator {
         LOG.infof("stopping instance=%s", instance);
         elections.values().forEach(DeciderElection::close);
         registration.close();
-        audit.close();
+        audit.close(); queuedEvents.close();
         pods.close();
         pull.close();
         news.close();

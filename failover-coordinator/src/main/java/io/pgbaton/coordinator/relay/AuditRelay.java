@@ -42,26 +42,14 @@ public final class AuditRelay implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration LIST_EVERY = Duration.ofSeconds(30);
 
-    /**
-     * How often the events that the publisher has dropped, for example for lack of an ACL, are
-     * repeated.
-     */
-    private static final Duration REPEAT_EVERY = Duration.ofMinutes(1);
 
     private final Store store;
     private final Predicate<String> responsible;
-    private final Consumer<Envelope> publisher;
-    private final BooleanSupplier publisherIdle;
+    private final Deliveries deliveries;
     private final InstantSource clock;
     private final EtcdCache queue;
     private final Thread thread = Thread.ofVirtual().name("audit-relay").unstarted(this::run);
 
-    /**
-     * Whether Kafka has acknowledged the event, by the ID of each queued entry that was published.
-     */
-    private final Map<String, Boolean> published = new ConcurrentHashMap<>();
-
-    private Instant lastPublished = Instant.MIN;
 
     /**
      * Creates the relay without starting it.
@@ -75,10 +63,9 @@ public final class AuditRelay implements AutoCloseable {
             Consumer<Envelope> publisher,
             BooleanSupplier publisherIdle,
             InstantSource clock) {
-        this.publisherIdle = publisherIdle;
         this.store = store;
         this.responsible = responsible;
-        this.publisher = publisher;
+        this.deliveries = new Deliveries(publisher, publisherIdle, clock);
         this.clock = clock;
         this.queue = new EtcdCache(store, AuditKeys.QUEUE, _ -> {});
     }
@@ -90,7 +77,7 @@ public final class AuditRelay implements AutoCloseable {
 
     /** Records that Kafka has acknowledged an event. Does not block. */
     public void acknowledge(Envelope event) {
-        published.replace(event.id(), true);
+        deliveries.acknowledge(event);
     }
 
     private void run() {
@@ -102,10 +89,7 @@ public final class AuditRelay implements AutoCloseable {
 
     /** Processes the given keys of the queue once, in the order of their creation. */
     void process(List<Store.RawEntry> keys) {
-        if (clock.instant().isAfter(lastPublished.plus(REPEAT_EVERY))
-                && publisherIdle.getAsBoolean()) {
-            published.values().removeIf(acknowledged -> !acknowledged);
-        }
+        deliveries.forgetDropped();
         Set<String> queued = new HashSet<>();
         Set<String> grown = new TreeSet<>();
         try {
@@ -128,7 +112,7 @@ public final class AuditRelay implements AutoCloseable {
                     LOG.debugf("skipping an unreadable audit entry key=%s", key.path());
                 }
             }
-            published.keySet().retainAll(queued);
+            deliveries.retain(queued);
             grown.forEach(cluster -> new AuditLog(store, cluster).trim());
         } catch (StoreUnavailable e) {
             LOG.debugf("audit entries are delayed cause=%s", e.getMessage());
@@ -142,9 +126,7 @@ public final class AuditRelay implements AutoCloseable {
      */
     private boolean advance(Queued entry) {
         AuditLog log = new AuditLog(store, entry.cluster());
-        Boolean acknowledged = published.get(entry.id());
-        if (acknowledged != null) {
-            if (acknowledged) {
+        Deliveries.State state = deliveries.of(entry.id()); if (state != Deliveries.State.UNSENT) { if (state == Deliveries.State.ACKNOWLEDGED) {
                 log.dequeue(entry.id());
             }
             return false;
@@ -156,9 +138,7 @@ public final class AuditRelay implements AutoCloseable {
         if (operation == null || operation.dryRun()) {
             log.dequeue(entry.id());
         } else {
-            published.put(entry.id(), false);
-            lastPublished = clock.instant();
-            publisher.accept(
+            deliveries.send(
                     new Envelope(
                             entry.id(),
                             SOURCE,

@@ -1,4 +1,4 @@
-/** Completes the entries of the audit log, and publishes them as events. */
+/** Publishes what others have queued in etcd: audit entries, and the events of a cluster's pods. */
 @NullMarked
 package io.pgbaton.coordinator.relay;
 

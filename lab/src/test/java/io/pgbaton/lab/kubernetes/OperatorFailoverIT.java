@@ -52,5 +52,6 @@ class OperatorFailoverIT {
                 "the new primary to be reported", () -> ORDERS.primary().matches("orders-[12]"));
         ORDERS.awaitRecovered();
         CLIENTS.assertNothingLost();
+        ORDERS.awaitEvent("io.pgbaton.pool.applied");
     }
 }

@@ -232,6 +232,11 @@ record ResourceCluster(Kubectl kubectl, String name) {
                 .name();
     }
 
+    /** Waits until Kafka has an event of this cluster. */
+    void awaitEvent(String type) {
+        await("the event " + type, () -> ChartRelease.pgbaton("--cluster", id(), "--json", "events", "--since", "1h").contains(type));
+    }
+
     void switchOverTo(String node) {
         if (!primary().equals(node)) {
             ChartRelease.pgbaton("--cluster", id(), "switchover", "--to", node);

@@ -24,9 +24,6 @@ public record EtcdUsers(EtcdAccounts accounts) {
     /** The user of the shared services. */
     public static final String SERVICES = "pgbaton-services";
 
-    /** The alerts that a backup-scheduler raises. It cannot change those of the coordinator. */
-    private static final List<String> SCHEDULER_ALERTS =
-            List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
 
     public void ensureControlPlane() {
         accounts.ensureAdministrator(MEMBERS);
@@ -66,7 +63,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
                                 Key.configurator(Configurator.idPrefix(cluster)).path(),
                                 Key.knownConfigurator(Configurator.idPrefix(cluster)).path())
                         .map(EtcdUsers::writeBelow);
-        // The scheduler stores the result of a requested backup in the audit log.
+        // The scheduler stores the result of a requested backup in the audit log. It cannot change the coordinator's alerts.
         Stream<Grant> backups =
                 Stream.concat(
                         Stream.of(
@@ -74,7 +71,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
                                 writeBelow(EventQueue.BACKUPS.prefix(cluster)),
                                 writeBelow(AuditKeys.ENTRIES + cluster + "/"),
                                 new Grant(Key.alertsPrefix(cluster), true, false)),
-                        SCHEDULER_ALERTS.stream()
+                        EventQueue.SCHEDULER_ALERTS.stream()
                                 .map(
                                         alert ->
                                                 new Grant(

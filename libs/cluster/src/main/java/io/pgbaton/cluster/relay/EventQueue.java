@@ -25,6 +25,9 @@ public enum EventQueue {
     /** The most events in one queue, so that a Kafka outage cannot fill etcd. */
     public static final int CAPACITY = 100;
 
+    /** The alerts that a backup-scheduler raises. */
+    public static final List<String> SCHEDULER_ALERTS = List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
+
     private final String service;
 
     EventQueue(String service) {
