@@ -259,6 +259,7 @@ class OperatorApiIT {
                                                 + host
                                                 + " fails.* 0 of the 2 standbys.* 0 of 3 health-monitors, 0 of 3 etcd members, no failover-coordinator.*"));
         assertThat(orders.status().path("failover").asText()).isEqualTo("limited");
+ assertThat(LAB.etcdctl("get", Key.clusterPrefix(orders.id()) + "placement")).contains("the host " + host);
 
         // When
         Stream.of("host-4", "host-5")

@@ -138,7 +138,7 @@ public final class ManagedCluster {
                                                         adopted,
                                                         stored.map(MountedFiles.Stored::version)
                                                                 .orElse(null))),
-                        topology.flatMap(known -> placement.weakness(known, pods)).orElse(null),
+                        topology.flatMap(known -> placement.examine(names.cluster(), known, pods)).orElse(null),
                         backups);
             }
         } catch (StoreUnavailable e) {

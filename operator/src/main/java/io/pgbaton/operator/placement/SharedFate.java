@@ -1,5 +1,6 @@
 package io.pgbaton.operator.placement;
 
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -20,8 +21,30 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
     /** With fewer zones, one of them always has a majority of etcd. */
     private static final int ENOUGH_ZONES = 3;
 
-    /** Returns the reason for the condition FailoverPossible to be false, if there is one. */
-    public Optional<Finding> find() {
+    /**
+     * A host or zone whose loss would not be failed over.
+     *
+     * @param kind {@code host} or {@code zone}
+     * @param remaining what is too little on the other hosts or in the other zones
+     */
+    public record Weakness(String reason, String kind, String name, String primary, String remaining) {
+
+        /** Returns the condition FailoverPossible. */
+        public Finding condition() {
+            return Finding.no(
+                    reason,
+                    "If the %1$s %2$s fails, no standby replaces %3$s, because the other %1$ss have %4$s (docs/kubernetes.md#hosts-and-zones)."
+                            .formatted(kind, name, primary, remaining));
+        }
+
+        public FailureForecast.Loss loss() {
+            return FailureForecast.Loss.withoutSuccessor(
+                    "the " + kind + " " + name, true, "the other %ss have %s".formatted(kind, remaining));
+        }
+    }
+
+    /** Returns the primary's host or zone, if its loss would not be failed over. */
+    public Optional<Weakness> find() {
         return nodes.stream()
                 .filter(pod -> pod.getMetadata().getName().equals(topology.primary()))
                 .filter(pod -> pod.getSpec().getNodeName() != null)
@@ -29,16 +52,16 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
                 .flatMap(primary -> ofHost(primary).or(() -> ofZone(primary)));
     }
 
-    private Optional<Finding> ofHost(Pod primary) {
+    private Optional<Weakness> ofHost(Pod primary) {
         String host = primary.getSpec().getNodeName();
-        return finding(
+        return weakness(
                 Finding.SHARED_HOST,
                 "host",
                 host,
                 pod -> !host.equals(pod.getSpec().getNodeName()));
     }
 
-    private Optional<Finding> ofZone(Pod primary) {
+    private Optional<Weakness> ofZone(Pod primary) {
         long zones =
                 placement.hosts().values().stream()
                         .filter(host -> host.suits(primary))
@@ -50,14 +73,14 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
                 .filter(_ -> zones >= ENOUGH_ZONES)
                 .flatMap(
                         zone ->
-                                finding(
+                                weakness(
                                         Finding.SHARED_ZONE,
                                         "zone",
                                         zone,
                                         pod -> !placement.zone(pod).equals(Optional.of(zone))));
     }
 
-    private Optional<Finding> finding(
+    private Optional<Weakness> weakness(
             String reason, String kind, String name, Predicate<Pod> outside) {
         List<String> lacking = new ArrayList<>();
         List<String> standbys =
@@ -87,15 +110,7 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
         }
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Finding.no(
-                                reason,
-                                "If the %1$s %2$s fails, no standby replaces %3$s, because the other %1$ss have %4$s (docs/kubernetes.md#hosts-and-zones)."
-                                        .formatted(
-                                                kind,
-                                                name,
-                                                topology.primary(),
-                                                String.join(", ", lacking))));
+                : Optional.of(new Weakness(reason, kind, name, topology.primary(), String.join(", ", lacking)));
     }
 
     private static String standbys(QuorumRule rule, List<String> survivors) {

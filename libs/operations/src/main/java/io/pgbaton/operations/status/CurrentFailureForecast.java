@@ -61,7 +61,7 @@ final class CurrentFailureForecast {
                                 .isPresent();
         return heldSince
                 ? noFailover(topology, false, "automatic failovers are on hold")
-                : stored.value();
+                : new PlacementForecast(store, cluster).addTo(stored.value());
     }
 
     private static boolean isUnsettled(Store store, String cluster) {
