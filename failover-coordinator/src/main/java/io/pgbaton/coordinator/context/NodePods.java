@@ -25,6 +25,11 @@ public interface NodePods extends NodeRestart {
     /** Returns the Kubernetes node that a node's pod runs on, or empty if there is none. */
     Optional<String> host(String node) throws IOException;
 
+    @Override
+    default boolean replacesPod() {
+        return true;
+    }
+
     /** Returns the pods of the pools, in the same namespace. */
     PoolPods pools();
 }

@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.maintenance;
 
+import org.jspecify.annotations.Nullable;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.coordinator.domain.Verdict;
@@ -12,26 +14,34 @@ import java.util.Optional;
  * The hold that keeps a primary from being replaced while a rolling restart restarts it in place.
  * The hold expires by itself, and ends as soon as the primary's absence is more than the restart.
  */
-record InPlaceRestart(Requests requests) {
+final class InPlaceRestart {
 
     /** How long the primary may be down after {@code restart.command} has succeeded. */
     static final Duration STARTUP = Duration.ofSeconds(15);
 
-    private static final String AUTHOR = "pgbaton restart";
+    /** How long a primary whose pod is replaced may be convicted, which includes its shutdown. */
+    static final Duration POD_REPLACEMENT = Duration.ofMinutes(2);
 
-    /**
-     * Sets the hold.
-     *
-     * @param command the timeout of {@code restart.command}
-     */
-    void hold(RestartRequest request, String primary, Instant now, Duration command) {
+    /** pgbaton-hand-over recognizes the hold by this name. */
+    static final String AUTHOR = "pgbaton restart";
+
+    private final Requests requests;
+    private final RecoveryContext context;
+    private @Nullable Instant convictedSince;
+
+    InPlaceRestart(Requests requests, RecoveryContext context) {
+        this.requests = requests;
+        this.context = context;
+    }
+
+        void hold(RestartRequest request, String primary) { Instant now = context.clock().instant(); convictedSince = null;
         requests.hold(
                 new Hold(
                         Hold.Kind.OPERATOR,
                         AUTHOR,
                         "%s is restarted in place for %s".formatted(primary, request.author()),
                         now,
-                        now.plus(command).plus(STARTUP)));
+                        now.plus(context.restart().maxDuration()).plus(STARTUP)));
     }
 
     boolean isHolding() {
@@ -46,12 +56,27 @@ record InPlaceRestart(Requests requests) {
     }
 
     /**
-     * Returns why a convicted primary is no longer waited for, or empty if the restart explains its
-     * absence. A host that restarts its server refuses connections; it is not silent.
+     * Returns why a convicted primary is no longer waited for, or empty if the restart explains its absence.
      *
-     * @param ended the result of the command; empty while it is running
+     * @param ended the result of the restart; empty while it is running
      */
-    static Optional<String> failure(Verdict verdict, Optional<RestartRuns.Ended> ended) {
+    Optional<String> failure(Verdict verdict, Optional<RestartRuns.Ended> ended) {
+        return context.restart().replacesPod() ? podFailure(ended) : commandFailure(verdict, ended);
+    }
+
+    /** A pod that is replaced is silent, like one on a failed host, so only the time tells them apart. */
+    private Optional<String> podFailure(Optional<RestartRuns.Ended> ended) {
+        Instant now = context.clock().instant();
+        if (convictedSince == null) {
+            convictedSince = now;
+        }
+        return now.isAfter(convictedSince.plus(POD_REPLACEMENT))
+                ? Optional.of("its new pod did not accept connections in time")
+                : ended.flatMap(RestartRuns.Ended::trouble);
+    }
+
+    /** A host that restarts its server refuses connections; it is not silent. */
+    static Optional<String> commandFailure(Verdict verdict, Optional<RestartRuns.Ended> ended) {
         if (!(verdict instanceof Verdict.Dead)) {
             return Optional.of("it is " + verdict.label());
         }

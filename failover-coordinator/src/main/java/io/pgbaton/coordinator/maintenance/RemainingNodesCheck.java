@@ -86,10 +86,9 @@ final class RemainingNodesCheck {
                         .map(RestartStep::node)
                         .toList();
         RestartCheck usual = new RestartCheck(plan.spec(), plan.topology(), read.resultNow(), left);
-        // A pod that is deleted hands over its role, so only restart.command restarts in place.
         boolean primaryFirst =
                 request.waiting()
-                        ? plan.spec().restart() != null && usual.needsPrimaryFirst()
+                        ? usual.needsPrimaryFirst()
                         : request.current().filter(RestartStep::inPlace).isPresent();
         RestartCheck check =
                 new RestartCheck(plan.spec(), plan.topology(), usual.nodes(), left, primaryFirst);

@@ -72,7 +72,7 @@ public final class RollingRestarts {
         this.context = context;
         this.book = book;
         this.remaining = new RemainingNodesCheck(reader, context.clock(), this::end);
-        this.inPlace = new InPlaceRestart(book.requests());
+        this.inPlace = new InPlaceRestart(book.requests(), context);
     }
 
     /**
@@ -113,7 +113,7 @@ public final class RollingRestarts {
         if (!inPlace.isHolding()) {
             return;
         }
-        InPlaceRestart.failure(judgement.verdict(), runs.result(topology.primary()))
+        inPlace.failure(judgement.verdict(), runs.result(topology.primary()))
                 .ifPresent(
                         why -> {
                             inPlace.release();
@@ -256,7 +256,7 @@ public final class RollingRestarts {
                 runs.forget(stop.node());
                 book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
                 if (stop.inPlace()) {
-                    inPlace.hold(request, stop.node(), now(), context.restart().maxDuration());
+                    inPlace.hold(request, stop.node());
                     runs.start(context.restart(), context.spec().nodeOrThrow(stop.node()));
                 }
             }

@@ -23,6 +23,11 @@ public interface NodeRestart {
      */
     Optional<String> run(ClusterSpec.Node node);
 
+    /** Returns whether a restart replaces the node's pod, so that its address is silent for a while. */
+    default boolean replacesPod() {
+        return false;
+    }
+
     /**
      * Returns an implementation that runs the cluster file's {@code restart.command}.
      *

@@ -1,5 +1,12 @@
 package io.pgbaton.coordinator.maintenance;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.time.Duration;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.recovery.NodeRestart;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,8 +95,8 @@ class InPlaceRestartTest {
         RestartRuns.Ended ended = new RestartRuns.Ended(longAgo, Optional.empty());
 
         // Then
-        assertThat(InPlaceRestart.failure(new Verdict.Dead(), Optional.empty())).isEmpty();
-        assertThat(InPlaceRestart.failure(new Verdict.Dead(), Optional.of(ended))).isPresent();
+        assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.empty())).isEmpty();
+        assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.of(ended))).isPresent();
     }
 
     @Test
@@ -106,11 +113,77 @@ class InPlaceRestartTest {
         assertThat(hold()).contains(own);
     }
 
-    private void begin(String program) {
-        fixture =
-                new DeciderFixture("  restart: { command: [\"" + program + "\", \"{node}\"] }\n")
-                        .healthy();
-        restarts = restarts();
+    @Test
+    void shouldWaitForTheSilentPodOfAPrimaryOnlyForALimitedTime() {
+        // Given
+        beginWithPods();
+        Judgement silent = judgement(new Verdict.Silent());
+
+        // When
+        restarts.releaseIfPrimaryFailed(topology, silent);
+        fixture.pass(InPlaceRestart.POD_REPLACEMENT);
+        restarts.releaseIfPrimaryFailed(topology, silent);
+
+        // Then
+        assertThat(request().current().orElseThrow().inPlace()).isTrue();
+        assertThat(hold()).isPresent();
+
+        // When
+        fixture.pass(Duration.ofSeconds(1));
+        restarts.releaseIfPrimaryFailed(topology, silent);
+
+        // Then
+        assertThat(hold()).isEmpty();
+        assertThat(request().state()).isEqualTo(State.STOPPED);
+    }
+
+    @Test
+    void shouldSetAHoldThatThePodsHookRecognizes() throws IOException {
+        // When
+        beginWithPods();
+
+        // Then
+        assertThat(Files.readString(Path.of("../k8s/images/pgbaton-hand-over")))
+                .contains("'" + hold().orElseThrow().describe().split(":", 2)[0] + ":'");
+    }
+
+    private void beginWithPods() {
+        RecoveryContext base = fixture.healthy().context;
+        NodeRestart pods =
+                new NodeRestart() {
+                    @Override
+                    public Optional<String> unavailableReason() {
+                        return Optional.empty();
+                    }
+
+                    @Override
+                    public Duration maxDuration() {
+                        return Duration.ofMinutes(10);
+                    }
+
+                    @Override
+                    public Optional<String> run(ClusterSpec.Node node) {
+                        return Optional.empty();
+                    }
+
+                    @Override
+                    public boolean replacesPod() {
+                        return true;
+                    }
+                };
+        restarts =
+                new RollingRestarts(
+                        new RecoveryContext(base.spec(), base.dialer(), base.guard(), base.timing(), base.events(), base.clock(), pods),
+                        fixture.book,
+                        () -> CompletableFuture.completedFuture(starts.now()));
+        requestRestart();
+    }
+
+    private void begin(String program) { fixture = new DeciderFixture("  restart: { command: [\"" + program + "\", \"{node}\"] }\n") .healthy(); restarts = restarts();
+        requestRestart();
+    }
+
+    private void requestRestart() {
         fixture.answers("pg1", DeciderFixture.primary(LIMIT));
         fixture.answers("pg2", DeciderFixture.standby("pg2", LIMIT));
         fixture.book

@@ -91,15 +91,14 @@ class OperatorApiIT {
         awaitPrimary(orders, "orders-0");
 
         // When, Then
-        assertRefused(
-                "max_worker_processes",
-                "4",
-                "LimitLowered: spec.parameters.max_worker_processes cannot be lowered; set it to 8");
+        orders.edit("parameters: { max_connections: 300, max_worker_processes: 4 }");
+ orders.awaitCondition("Accepted", "False LimitsConflict: spec.parameters raises max_connections and lowers");
+ orders.edit("parameters: { max_connections: 200, max_worker_processes: null }");
         assertRefused("wal_level", "minimal", "InvalidSpec: spec.parameters.wal_level");
         assertRefused("shared_buffers", "1GB", "InvalidSpec: spec.parameters.shared_buffers");
         assertRefused("primary_conninfo", "x", "InvalidSpec: spec.parameters.primary_conninfo");
         assertThat(orders.kubectl().run("get", "events", "--field-selector=type=Warning"))
-                .contains("LimitLowered");
+                .contains("LimitsConflict");
     }
 
     @Test
@@ -370,12 +369,12 @@ class OperatorApiIT {
         String old = orders.secret("passwords", "pgbaton");
         String uri = orders.secret("app", "uri");
         orders.kubectl().run("delete", "secret", "orders-passwords", "orders-app");
-        orders.edit("parameters: { max_worker_processes: 4 }");
+        orders.edit("parameters: { max_connections: 300, max_worker_processes: 4 }");
         orders.awaitCondition("Accepted", "False PasswordsMissing");
 
         // When: the edit is refused, so the primary cannot get the new passwords yet
         orders.kubectl().run("annotate", "batoncluster", "orders", "pgbaton.io/new-passwords=yes");
-        orders.awaitCondition("Accepted", "False LimitLowered");
+        orders.awaitCondition("Accepted", "False LimitsConflict");
 
         // Then
         assertThat(controlPasswords()).containsOnly(old);

@@ -1,5 +1,6 @@
 package io.pgbaton.lab.kubernetes;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,9 +124,7 @@ abstract class OperatorLifecycleTest {
                 .hasMessageContaining("cannot be renamed");
         ORDERS.edit("nodes: 4");
         ORDERS.awaitCondition("Accepted", "False OutdatedVolume");
-        ORDERS.edit("nodes: 3, parameters: { max_connections: 150 }");
-        ORDERS.awaitCondition("Accepted", "False LimitLowered");
-        ORDERS.edit("parameters: { max_connections: 210, primary_conninfo: host=elsewhere }");
+        ORDERS.edit("nodes: 3, parameters: { max_connections: 150, max_worker_processes: 9 }"); ORDERS.awaitCondition("Accepted", "False LimitsConflict"); ORDERS.edit("parameters: { max_connections: 210, max_worker_processes: null, primary_conninfo: host=elsewhere }");
         ORDERS.awaitCondition("Accepted", "False InvalidSpec: spec.parameters.primary_conninfo");
         ORDERS.edit("parameters: { primary_conninfo: null, archive_command: id }");
         Kubectl.await(
@@ -168,6 +167,24 @@ abstract class OperatorLifecycleTest {
 
     @Test
     @Order(6)
+    void shouldLowerALimitAndTheMemoryWithoutChangingThePrimary() {
+        // Given
+        int timeline = ORDERS.timeline();
+
+        // When
+        ORDERS.edit("resources: { memory: 640Mi }, parameters: { max_connections: 90 }");
+        ORDERS.awaitSettled();
+
+        // Then
+        assertThat(ORDERS.timeline()).isEqualTo(timeline);
+        for (String node : List.of("orders-0", "orders-1", "orders-2")) {
+            assertThat(ORDERS.psql(node, "postgres", "select current_setting('max_connections'), current_setting('shared_buffers')"))
+                    .containsExactly("90|160MB");
+        }
+        CLIENTS.assertNothingLost();
+    }
+
+    @Test @Order(7)
     void shouldBringTheDataBackWhenADeletedResourceIsAppliedAgain() {
         // Given
         CLIENTS.stop();
@@ -184,7 +201,7 @@ abstract class OperatorLifecycleTest {
                 apiVersion: pgbaton.io/v1alpha1
                 kind: BatonCluster
                 metadata: { name: orders }
-                spec: { nodes: 2, database: orders, pools: 1, storage: { size: 20Gi }, parameters: { max_connections: 210, wal_level: logical } }
+                spec: { nodes: 2, database: orders, pools: 1, storage: { size: 20Gi }, parameters: { max_connections: 90, wal_level: logical } }
                 """);
         ORDERS.awaitCondition("Accepted", "False TooFewNodes");
         ORDERS.edit("nodes: 3");
@@ -196,7 +213,7 @@ abstract class OperatorLifecycleTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void shouldWaitForConsentWhenEtcdHasLostTheCluster() {
         // Given
         String primary = ORDERS.primary();

@@ -1,5 +1,6 @@
 package io.pgbaton.operator.cluster;
 
+import java.util.List;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -156,16 +157,12 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
         Topology topology = keys.value(Key.topology(keys.cluster()));
         ParameterReport report = keys.value(Key.parameters(keys.cluster()));
         if (topology != null) {
-            UnsafeEdits.requireNothingLowered(
+            UnsafeEdits.requireRestartable(
                     before,
                     file.spec(),
                     Optional.ofNullable(report)
                             .filter(known -> known.declared().equals(before.parameters()))
-                            .stream()
-                            .flatMap(known -> known.nodes().stream())
-                            .filter(node -> node.node().equals(topology.primary()))
-                            .findAny()
-                            .orElse(null));
+                            .map(ParameterReport::nodes).orElse(List.of()), topology.primary());
         }
     }
 

@@ -41,6 +41,7 @@ final class UnsafeEdits {
 
     private static final String WAL_LEVEL = "wal_level";
     private static final String LOGICAL = "logical";
+    private static final String CONFLICT = "LimitsConflict";
 
     private UnsafeEdits() {}
 
@@ -89,30 +90,42 @@ final class UnsafeEdits {
     }
 
     /**
-     * A lower limit needs a restart of the primary before its standbys, and a server with a logical
-     * replication slot does not start with a lower {@code wal_level}. A higher value that the
-     * primary has not started with may still be withdrawn.
+     * Checks that the changed parameters can take effect with one rolling restart. A higher value that the primary has not started with may always be withdrawn.
      *
-     * @param primary the coordinator's report on the previous parameters; null if there is none yet
+     * @param nodes the coordinator's report on the previous parameters; empty if there is none yet
      */
-    static void requireNothingLowered(
-            ClusterSpec before, ClusterSpec next, ParameterReport.@Nullable Node primary) {
+    static void requireRestartable(ClusterSpec before, ClusterSpec next, List<ParameterReport.Node> nodes, String primary) {
         Predicate<String> active =
                 name ->
-                        primary == null
-                                || !before.parameters().containsKey(name)
-                                || !(primary.pendingRestart().contains(name)
-                                        || primary.drift().containsKey(name));
-        for (String name : Parameters.LIMITS) {
-            if (limit(next, name) < limit(before, name) && active.test(name)) {
-                throw lowered(name, limit(before, name) + " or more");
-            }
+                        !before.parameters().containsKey(name)
+                                || nodes.stream()
+                                        .filter(node -> node.node().equals(primary))
+                                        .noneMatch(node -> node.pendingRestart().contains(name) || node.drift().containsKey(name));
+        // A server with a logical replication slot does not start with a lower wal_level.
+        if (walLevel(before).equals(LOGICAL) && !walLevel(next).equals(LOGICAL) && active.test(WAL_LEVEL)) {
+            throw new NotAccepted("LimitLowered", "spec.parameters.wal_level cannot be lowered; set it to logical");
         }
-        if (walLevel(before).equals(LOGICAL)
-                && !walLevel(next).equals(LOGICAL)
-                && active.test(WAL_LEVEL)) {
-            throw lowered(WAL_LEVEL, LOGICAL);
+        List<String> raised = limits(name -> limit(next, name) > limit(before, name));
+        List<String> lowered = limits(name -> limit(next, name) < limit(before, name) && active.test(name));
+        if (!raised.isEmpty() && !lowered.isEmpty()) {
+            throw new NotAccepted(
+                    CONFLICT,
+                    "spec.parameters raises %s and lowers %s, which need the nodes to restart in opposite orders; make these changes one after the other"
+                            .formatted(raised.getFirst(), lowered.getFirst()));
         }
+        // The report does not say whether a pending limit is raised or lowered.
+        List<String> pending =
+                limits(name -> limit(next, name) == limit(before, name) && nodes.stream().anyMatch(node -> node.pendingRestart().contains(name)));
+        if (!pending.isEmpty() && !(raised.isEmpty() && lowered.isEmpty())) {
+            throw new NotAccepted(
+                    CONFLICT,
+                    "the nodes have not all restarted with the new %s yet; the operator changes another limit only after that"
+                            .formatted(pending.getFirst()));
+        }
+    }
+
+    private static List<String> limits(Predicate<String> which) {
+        return Parameters.LIMITS.stream().filter(which).toList();
     }
 
     private static int limit(ClusterSpec spec, String name) {
@@ -124,11 +137,5 @@ final class UnsafeEdits {
 
     private static String walLevel(ClusterSpec spec) {
         return spec.parameters().getOrDefault(WAL_LEVEL, "replica").toLowerCase(Locale.ROOT);
-    }
-
-    private static NotAccepted lowered(String name, String allowed) {
-        return new NotAccepted(
-                "LimitLowered",
-                "spec.parameters.%s cannot be lowered; set it to %s".formatted(name, allowed));
     }
 }

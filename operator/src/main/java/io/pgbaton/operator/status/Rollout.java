@@ -1,5 +1,7 @@
 package io.pgbaton.operator.status;
 
+import io.pgbaton.cluster.spec.Parameters;
+import java.util.Collections;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param primary the recorded primary; null before the cluster is adopted
  * @param blocker why no request should be made now, such as a hold
  * @param pendingParameters the nodes that need a restart for a changed parameter
+ * @param limitPending whether one of those parameters is a limit, which can need the primary to restart first
  * @param parametersApplied whether the coordinator has set the resource's parameters, so that it is
  *     known which need a restart
  * @param keptNodes the nodes that the resource declares
@@ -34,8 +37,7 @@ public record Rollout(
         @Nullable String primary,
         @Nullable String blocker,
         List<String> pendingParameters,
-        boolean parametersApplied,
-        List<String> keptNodes,
+        boolean limitPending, boolean parametersApplied, List<String> keptNodes,
         @Nullable String misplaced) {
 
     /** What the operator does next. */
@@ -79,7 +81,8 @@ public record Rollout(
                 topology == null ? null : topology.primary(),
                 results.rejectedSettings().orElse(blocker(status)),
                 pending,
-                parameters != null
+ parameters != null && parameters.nodes().stream().anyMatch(node -> !Collections.disjoint(node.pendingRestart(), Parameters.LIMITS)),
+ parameters != null
                         ? reachedAllToRestart(parameters, results.nodes())
                         : ExtensionSettings.others(resource.getSpec().parameters()).isEmpty(),
                 kept,
@@ -179,6 +182,10 @@ public record Rollout(
     private Optional<Step> request(String current) {
         if (!keptNodes.contains(current)) {
             return Optional.of(new Step.SwitchOver(keptNodes.getFirst()));
+        }
+        if (limitPending) {
+            // The coordinator chooses the order. The new pods also get all other changes.
+            return Optional.of(new Step.Restart(null));
         }
         return nodes.names(PodGroup.Member::changed).stream()
                 .min(Comparator.comparing(current::equals))

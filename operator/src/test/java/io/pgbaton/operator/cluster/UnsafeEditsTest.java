@@ -1,5 +1,9 @@
 package io.pgbaton.operator.cluster;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,44 +24,34 @@ import org.junit.jupiter.api.Test;
 
 class UnsafeEditsTest {
 
-    @Test
-    void shouldRefuseToLowerOrRemoveALimitThatThePrimaryRunsWith() {
-        ClusterSpec before = spec("parameters: { max_connections: 300 }");
-        for (String lower : List.of("parameters: { max_connections: 200 }", "")) {
-            assertThatThrownBy(
-                            () -> UnsafeEdits.requireNothingLowered(before, spec(lower), primary()))
-                    .hasMessageContaining("set it to 300 or more");
-            assertThatCode(
-                            () ->
-                                    UnsafeEdits.requireNothingLowered(
-                                            before, spec(lower), primary("max_connections")))
-                    .doesNotThrowAnyException();
-        }
-        assertThatCode(
-                        () ->
-                                UnsafeEdits.requireNothingLowered(
-                                        before,
-                                        spec("parameters: { max_connections: 301 }"),
-                                        primary()))
-                .doesNotThrowAnyException();
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    max_connections: 300 |                 | max_connections: 200
+                    max_connections: 300 |                 | work_mem: 8MB
+                    work_mem: 8MB        |                 | max_worker_processes: 4, max_connections: 50
+                    max_connections: 300 | max_connections | max_connections: 400
+                    max_connections: 300 | max_connections | max_connections: 300, work_mem: 8MB
+                    max_connections: 300 | max_connections | max_worker_processes: 16
+                    wal_level: Logical   | wal_level       | wal_level: replica
+                    """)
+    void shouldAcceptWhatOneRollingRestartCompletes(String before, @Nullable String pending, String next) {
+        assertThatCode(() -> edit(before, pending, next)).doesNotThrowAnyException();
     }
 
-    @Test
-    void shouldRefuseALimitBelowTheDefaultThatThePrimaryRunsWith() {
-        assertThatThrownBy(
-                        () ->
-                                UnsafeEdits.requireNothingLowered(
-                                        spec(""),
-                                        spec("parameters: { max_worker_processes: 4 }"),
-                                        null))
-                .hasMessageContaining("set it to 8 or more");
-        assertThatCode(
-                        () ->
-                                UnsafeEdits.requireNothingLowered(
-                                        spec("parameters: { max_connections: 50 }"),
-                                        spec(""),
-                                        primary()))
-                .doesNotThrowAnyException();
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    max_connections: 300 |                 | max_worker_processes: 16                      | raises max_worker_processes and lowers max_connections
+                    max_connections: 300 | max_connections | max_connections: 300, max_worker_processes: 4 | restarted with the new max_connections
+                    wal_level: Logical   |                 | work_mem: 8MB                                 | set it to logical
+                    """)
+    void shouldRefuseWhatItCannotComplete(String before, @Nullable String pending, String next, String message) {
+        assertThatThrownBy(() -> edit(before, pending, next)).hasMessageContaining(message);
     }
 
     @Test
@@ -72,20 +66,12 @@ class UnsafeEditsTest {
                                 .toList());
     }
 
-    @Test
-    void shouldLowerWalLevelOnlyBeforeItTookEffect() {
-        ClusterSpec logical = spec("parameters: { wal_level: Logical }");
-        assertThatThrownBy(() -> UnsafeEdits.requireNothingLowered(logical, spec(""), primary()))
-                .hasMessageContaining("set it to logical");
-        assertThatCode(
-                        () ->
-                                UnsafeEdits.requireNothingLowered(
-                                        logical, spec(""), primary("wal_level")))
-                .doesNotThrowAnyException();
-    }
-
-    private static ParameterReport.Node primary(String... pending) {
-        return new ParameterReport.Node("orders-0", List.of(pending), new TreeMap<>(), null);
+    private static void edit(String before, @Nullable String pending, String next) {
+        UnsafeEdits.requireRestartable(
+                spec("parameters: { " + before + " }"),
+                spec("parameters: { " + next + " }"),
+                List.of(new ParameterReport.Node("orders-0", Stream.ofNullable(pending).toList(), new TreeMap<>(), null)),
+                "orders-0");
     }
 
     private static ClusterSpec spec(String fields) {

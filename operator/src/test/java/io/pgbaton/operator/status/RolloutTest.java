@@ -77,20 +77,26 @@ class RolloutTest {
     void shouldRequestNothingDuringAHold() {
         PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
         assertThat(
-                        new Rollout(nodes, POOLS, "n0", "on hold", List.of("n1"), true, KEPT, null)
+                        new Rollout(nodes, POOLS, "n0", "on hold", List.of("n1"), false, true, KEPT, null)
                                 .next())
                 .isEqualTo(new Step.Wait("on hold"));
-        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of("n1"), true, KEPT, null).next())
+        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of("n1"), false, true, KEPT, null).next())
                 .isEqualTo(new Step.Restart(null));
     }
 
     @Test
-    void shouldMoveAStandbyOnlyAfterTheRestartsThatAnEditNeeds() {
+    void shouldLetTheCoordinatorChooseTheOrderIfALimitChangesTogetherWithThePods() {
+        PodGroup nodes = group(changed("n0"), changed("n1"), changed("n2"));
+
+        assertThat(new Rollout(nodes, POOLS, "n0", null, KEPT, true, true, KEPT, null).next()).isEqualTo(new Step.Restart(null));
+    }
+
+    @Test void shouldMoveAStandbyOnlyAfterTheRestartsThatAnEditNeeds() {
         PodGroup edited = group(current("n0"), changed("n1"), current("n2"));
         PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
-        assertThat(new Rollout(edited, POOLS, "n0", null, List.of(), true, KEPT, "n2").next())
+        assertThat(new Rollout(edited, POOLS, "n0", null, List.of(), false, true, KEPT, "n2").next())
                 .isEqualTo(new Step.Restart("n1"));
-        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of(), true, KEPT, "n2").next())
+        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of(), false, true, KEPT, "n2").next())
                 .isEqualTo(new Step.Move("n2"));
     }
 
@@ -104,7 +110,7 @@ class RolloutTest {
                                         group(changed("p0"), changed("p1")),
                                         "n0",
                                         null,
-                                        List.of(),
+                                        List.of(), false,
                                         true,
                                         KEPT,
                                         null)
@@ -116,7 +122,7 @@ class RolloutTest {
                                         group(stopping, changed("p1")),
                                         "n0",
                                         null,
-                                        List.of(),
+                                        List.of(), false,
                                         true,
                                         KEPT,
                                         null)
@@ -142,7 +148,7 @@ class RolloutTest {
     }
 
     private static Step next(PodGroup nodes, String primary) {
-        return new Rollout(nodes, POOLS, primary, null, List.of(), true, KEPT, null).next();
+        return new Rollout(nodes, POOLS, primary, null, List.of(), false, true, KEPT, null).next();
     }
 
     private static PodGroup group(Member... members) {
