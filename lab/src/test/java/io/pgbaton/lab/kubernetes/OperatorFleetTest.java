@@ -99,6 +99,20 @@ abstract class OperatorFleetTest {
 
     @Test
     @Order(3)
+    void shouldRejectConnectionsFromOtherNamespacesAndToTheControlPlane() {
+        String pool = SHOP.pods(ORDERS.selector() + "," + NodeFailure.POOLS).getFirst().address();
+        String node = SHOP.pods(ORDERS.selector() + ",pgbaton.io/role=primary").getFirst().address();
+        String gateway = SYSTEM.pods("app.kubernetes.io/name=gateway").getFirst().address();
+
+        assertThat(connects(CARTS, pool, 6432)).isTrue();
+        assertThat(connects(CARTS, node, 5432)).isTrue();
+        assertThat(connects(CARTS, pool, 8083)).isFalse();
+        assertThat(connects(PEOPLE, pool, 6432)).isFalse();
+        assertThat(connects(PEOPLE, node, 5432)).isFalse();
+        assertThat(connects(PEOPLE, gateway, 8080)).isFalse();
+    }
+
+    @Test @Order(4)
     @Timeout(value = 25, unit = TimeUnit.MINUTES) // Four switchovers and recoveries on two cores.
     void shouldFailOverFourPrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
         // Given
@@ -156,7 +170,7 @@ abstract class OperatorFleetTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void shouldStartEmptyOnlyAfterTheVolumesAreDeletedToo() {
         // Given
         CARTS.delete();
@@ -172,7 +186,7 @@ abstract class OperatorFleetTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void shouldLeaveObjectsOfOthersAlone() {
         // Given: the pools of carts have a StatefulSet of this name
         ResourceCluster clashing = ResourceCluster.of("shop", "carts-pool");
@@ -185,6 +199,12 @@ abstract class OperatorFleetTest {
         clashing.awaitCondition("Accepted", "False NameConflict: StatefulSet shop/carts-pool");
         clashing.delete();
         assertThat(CARTS.podUids()).isEqualTo(pods);
+    }
+
+    /** Returns whether a cluster's first node can open a TCP connection. A network policy drops the packets. */
+    private static boolean connects(ResourceCluster from, String address, int port) {
+        String script = "timeout 5 bash -c ': </dev/tcp/%s/%d' 2>/dev/null; echo $?".formatted(address, port);
+        return from.kubectl().run("exec", from.name() + "-0", "--container=postgres", "--", "sh", "-c", script).strip().equals("0");
     }
 
     /** Asks a gateway for a cluster's primary, without the API server. */
