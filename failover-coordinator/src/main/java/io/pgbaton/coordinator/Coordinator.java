@@ -1,7 +1,5 @@
 package io.pgbaton.coordinator;
 
-import java.util.function.BooleanSupplier;
-import io.pgbaton.coordinator.relay.EventRelay;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.pgbaton.cluster.access.Brokers;
@@ -30,7 +28,6 @@ import io.pgbaton.coordinator.adapter.ObservationAuthenticator;
 import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
-import io.pgbaton.coordinator.relay.AuditRelay;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.RoutineLogins;
@@ -39,6 +36,8 @@ import io.pgbaton.coordinator.kubernetes.KubernetesPods;
 import io.pgbaton.coordinator.kubernetes.PodDirectory;
 import io.pgbaton.coordinator.recovery.PermittedPrograms;
 import io.pgbaton.coordinator.recovery.Timing;
+import io.pgbaton.coordinator.relay.AuditRelay;
+import io.pgbaton.coordinator.relay.EventRelay;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
@@ -61,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -99,7 +99,7 @@ public class Coordinator {
     private final FleetBudget fleet;
     private final Registration registration;
     private final AuditRelay audit;
- private final EventRelay queuedEvents;
+    private final EventRelay queuedEvents;
     private final PodDirectory pods;
 
     @Inject
@@ -184,17 +184,31 @@ public class Coordinator {
         mirror.start();
         feed.start();
         BooleanSupplier idle = () -> publisher.queued() == 0 && !publisher.failing();
- this.audit = new AuditRelay(store, this::relays, publisher::publish, idle, Clock.systemUTC());
- this.queuedEvents = new EventRelay(store, this::relays, publisher::publish, idle, publisher::failing, Clock.systemUTC());
- publisher.onDelivery(event -> { audit.acknowledge(event); queuedEvents.acknowledge(event); });
- audit.start();
- if (config.operatorPods()) { queuedEvents.start(); }
+        this.audit =
+                new AuditRelay(store, this::relays, publisher::publish, idle, Clock.systemUTC());
+        this.queuedEvents =
+                new EventRelay(
+                        store,
+                        this::relays,
+                        publisher::publish,
+                        idle,
+                        publisher::failing,
+                        Clock.systemUTC());
+        publisher.onDelivery(
+                event -> {
+                    audit.acknowledge(event);
+                    queuedEvents.acknowledge(event);
+                });
+        audit.start();
+        if (config.operatorPods()) {
+            queuedEvents.start();
+        }
     }
 
     /**
-     * Returns whether this coordinator publishes a cluster's audit log and queued events. The global log and the logs of
-     * removed clusters have no decider, so the first cluster's decider publishes them, or every
-     * coordinator if there is no cluster.
+     * Returns whether this coordinator publishes a cluster's audit log and queued events. The
+     * global log and the logs of removed clusters have no decider, so the first cluster's decider
+     * publishes them, or every coordinator if there is no cluster.
      */
     private boolean relays(String cluster) {
         return feed.loaded()
@@ -381,7 +395,8 @@ public class Coordinator {
         LOG.infof("stopping instance=%s", instance);
         elections.values().forEach(DeciderElection::close);
         registration.close();
-        audit.close(); queuedEvents.close();
+        audit.close();
+        queuedEvents.close();
         pods.close();
         pull.close();
         news.close();

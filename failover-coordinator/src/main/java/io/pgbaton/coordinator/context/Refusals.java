@@ -39,7 +39,10 @@ public final class Refusals {
     private Instant since = Instant.EPOCH;
     private boolean called;
 
-    /** Whether the alert of a refusal may be firing. An earlier decider may have raised one without storing its refusal. */
+    /**
+     * Whether the alert of a refusal may be firing. An earlier decider may have raised one without
+     * storing its refusal.
+     */
     private boolean mayBeFiring = true;
 
     public Refusals(RecoveryContext context, JournalStore book) {
@@ -54,7 +57,9 @@ public final class Refusals {
      *     prepare} relies on this value
      */
     public void report(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
-        Instant now = context.clock().instant(); mayBeFiring = true; if (veto != toldVeto) {
+        Instant now = context.clock().instant();
+        mayBeFiring = true;
+        if (veto != toldVeto) {
             since = now;
             called = false;
         }
@@ -80,11 +85,14 @@ public final class Refusals {
         toldEpoch = Epoch.NONE;
     }
 
-    /** Removes the stored refusal, and resolves the alerts of all refusals. */ public void clear() { resolve(null);
- if (mayBeFiring) {
-   Arrays.stream(Veto.values()).forEach(veto -> Alert.ofCluster(context, veto.label()).clear());
-   mayBeFiring = false;
- }
+    /** Removes the stored refusal, and resolves the alerts of all refusals. */
+    public void clear() {
+        resolve(null);
+        if (mayBeFiring) {
+            Arrays.stream(Veto.values())
+                    .forEach(veto -> Alert.ofCluster(context, veto.label()).clear());
+            mayBeFiring = false;
+        }
         toldVeto = null;
         toldNodes = Set.of();
         book.notices().refusal(null);

@@ -1,14 +1,14 @@
 package io.pgbaton.coordinator.maintenance;
 
-import org.jspecify.annotations.Nullable;
-import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.journal.Requests;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hold that keeps a primary from being replaced while a rolling restart restarts it in place.
@@ -34,7 +34,9 @@ final class InPlaceRestart {
         this.context = context;
     }
 
-        void hold(RestartRequest request, String primary) { Instant now = context.clock().instant(); convictedSince = null;
+    void hold(RestartRequest request, String primary) {
+        Instant now = context.clock().instant();
+        convictedSince = null;
         requests.hold(
                 new Hold(
                         Hold.Kind.OPERATOR,
@@ -56,7 +58,8 @@ final class InPlaceRestart {
     }
 
     /**
-     * Returns why a convicted primary is no longer waited for, or empty if the restart explains its absence.
+     * Returns why a convicted primary is no longer waited for, or empty if the restart explains its
+     * absence.
      *
      * @param ended the result of the restart; empty while it is running
      */
@@ -64,7 +67,10 @@ final class InPlaceRestart {
         return context.restart().replacesPod() ? podFailure(ended) : commandFailure(verdict, ended);
     }
 
-    /** A pod that is replaced is silent, like one on a failed host, so only the time tells them apart. */
+    /**
+     * A pod that is replaced is silent, like one on a failed host, so only the time tells them
+     * apart.
+     */
     private Optional<String> podFailure(Optional<RestartRuns.Ended> ended) {
         Instant now = context.clock().instant();
         if (convictedSince == null) {

@@ -23,7 +23,9 @@ public interface NodeRestart {
      */
     Optional<String> run(ClusterSpec.Node node);
 
-    /** Returns whether a restart replaces the node's pod, so that its address is silent for a while. */
+    /**
+     * Returns whether a restart replaces the node's pod, so that its address is silent for a while.
+     */
     default boolean replacesPod() {
         return false;
     }

@@ -10,15 +10,12 @@ import io.pgbaton.operations.audit.AuditKeys.Queued;
 import io.pgbaton.operations.audit.AuditLog;
 import io.pgbaton.operations.audit.OperationRecord;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,14 +39,12 @@ public final class AuditRelay implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration LIST_EVERY = Duration.ofSeconds(30);
 
-
     private final Store store;
     private final Predicate<String> responsible;
     private final Deliveries deliveries;
     private final InstantSource clock;
     private final EtcdCache queue;
     private final Thread thread = Thread.ofVirtual().name("audit-relay").unstarted(this::run);
-
 
     /**
      * Creates the relay without starting it.
@@ -126,7 +121,9 @@ public final class AuditRelay implements AutoCloseable {
      */
     private boolean advance(Queued entry) {
         AuditLog log = new AuditLog(store, entry.cluster());
-        Deliveries.State state = deliveries.of(entry.id()); if (state != Deliveries.State.UNSENT) { if (state == Deliveries.State.ACKNOWLEDGED) {
+        Deliveries.State state = deliveries.of(entry.id());
+        if (state != Deliveries.State.UNSENT) {
+            if (state == Deliveries.State.ACKNOWLEDGED) {
                 log.dequeue(entry.id());
             }
             return false;

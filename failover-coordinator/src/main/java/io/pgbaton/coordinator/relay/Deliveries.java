@@ -10,10 +10,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Tracks which of a relay's events Kafka has acknowledged. Only {@link #acknowledge} may be called by another thread. */
+/**
+ * Tracks which of a relay's events Kafka has acknowledged. Only {@link #acknowledge} may be called
+ * by another thread.
+ */
 final class Deliveries {
 
-    /** How often the events that the publisher has dropped, for example for lack of an ACL, are repeated. */
+    /**
+     * How often the events that the publisher has dropped, for example for lack of an ACL, are
+     * repeated.
+     */
     private static final Duration REPEAT_EVERY = Duration.ofMinutes(1);
 
     enum State {
@@ -28,7 +34,9 @@ final class Deliveries {
     private final Map<String, State> states = new ConcurrentHashMap<>();
     private Instant lastSent = Instant.MIN;
 
-    /** @param publisherIdle tests whether the publisher has no events left to send */
+    /**
+     * @param publisherIdle tests whether the publisher has no events left to send
+     */
     Deliveries(Consumer<Envelope> publisher, BooleanSupplier publisherIdle, InstantSource clock) {
         this.publisher = publisher;
         this.publisherIdle = publisherIdle;

@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Publishes the events of each {@link EventQueue}. An event stays in its queue until Kafka has acknowledged it, so another coordinator repeats it if this one stops. */
+/**
+ * Publishes the events of each {@link EventQueue}. An event stays in its queue until Kafka has
+ * acknowledged it, so another coordinator repeats it if this one stops.
+ */
 public final class EventRelay implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EventRelay.class);
@@ -40,7 +43,8 @@ public final class EventRelay implements AutoCloseable {
      *
      * @param responsible tests whether this coordinator publishes the events of a cluster
      * @param publisherIdle tests whether the publisher has no events left to send
-     * @param publisherFailing tests whether Kafka is unavailable. The events then wait in etcd, where they displace none of the coordinator's own
+     * @param publisherFailing tests whether Kafka is unavailable. The events then wait in etcd,
+     *     where they displace none of the coordinator's own
      */
     public EventRelay(
             Store store,
@@ -84,7 +88,10 @@ public final class EventRelay implements AutoCloseable {
         }
     }
 
-    /** Takes the next step for the oldest entries of each cluster. The limit keeps one cluster from delaying the others. */
+    /**
+     * Takes the next step for the oldest entries of each cluster. The limit keeps one cluster from
+     * delaying the others.
+     */
     void process(List<Store.RawEntry> entries) {
         List<QueuedEvent> all =
                 entries.stream()
@@ -98,7 +105,8 @@ public final class EventRelay implements AutoCloseable {
                     .filter(event -> responsible.test(event.cluster()))
                     .collect(Collectors.groupingBy(QueuedEvent::cluster))
                     .values()
-                    .forEach(events -> advance(events.stream().limit(EventQueue.CAPACITY).toList()));
+                    .forEach(
+                            events -> advance(events.stream().limit(EventQueue.CAPACITY).toList()));
         } catch (StoreUnavailable e) {
             LOG.debugf("queued events are not deleted yet cause=%s", e.getMessage());
         } catch (RuntimeException e) {
@@ -111,7 +119,8 @@ public final class EventRelay implements AutoCloseable {
         boolean sending = !publisherFailing.getAsBoolean();
         for (QueuedEvent event : events) {
             Deliveries.State state = deliveries.of(event.id());
-            if (state == Deliveries.State.ACKNOWLEDGED || (state == Deliveries.State.UNSENT && sending && !send(event))) {
+            if (state == Deliveries.State.ACKNOWLEDGED
+                    || (state == Deliveries.State.UNSENT && sending && !send(event))) {
                 finished.add(EventQueue.deletion(event.entry()));
             }
         }
@@ -126,7 +135,9 @@ public final class EventRelay implements AutoCloseable {
             deliveries.send(event.read(clock.instant()));
             return true;
         } catch (MalformedEvent e) {
-            LOG.warnf("dropping a queued event cluster=%s reason=%.200s", event.cluster(), String.valueOf(e.getMessage()).replaceAll("\\p{Cntrl}", " "));
+            LOG.warnf(
+                    "dropping a queued event cluster=%s reason=%.200s",
+                    event.cluster(), String.valueOf(e.getMessage()).replaceAll("\\p{Cntrl}", " "));
             return false;
         }
     }

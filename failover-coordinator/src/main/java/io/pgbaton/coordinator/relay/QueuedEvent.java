@@ -19,7 +19,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
 
-/** An entry of an {@link EventQueue}. A cluster's pods have written it, so only the prefix of its key is trusted. */
+/**
+ * An entry of an {@link EventQueue}. A cluster's pods have written it, so only the prefix of its
+ * key is trusted.
+ */
 record QueuedEvent(Store.RawEntry entry) {
 
     private static final int LONGEST = 64 * 1024;
@@ -28,7 +31,10 @@ record QueuedEvent(Store.RawEntry entry) {
         return entry.path().substring(EventQueue.ROOT.length()).split("/", 2)[0];
     }
 
-    /** Returns an ID that is the same for all coordinators, and that a pod cannot give the value of another event's. */
+    /**
+     * Returns an ID that is the same for all coordinators, and that a pod cannot give the value of
+     * another event's.
+     */
     String id() {
         return UUID.nameUUIDFromBytes(entry.path().getBytes(UTF_8)).toString();
     }
@@ -49,7 +55,8 @@ record QueuedEvent(Store.RawEntry entry) {
                 EventCodec.decode(
                                 Map.of(
                                         "ce_id", id(),
-                                        "ce_source", "/pgbaton/" + queue.service() + "/" + cluster(),
+                                        "ce_source",
+                                                "/pgbaton/" + queue.service() + "/" + cluster(),
                                         "ce_type", value.path("type").asText(),
                                         "ce_time", value.path("time").asText()),
                                 value.path("data").toString().getBytes(UTF_8))
@@ -57,7 +64,9 @@ record QueuedEvent(Store.RawEntry entry) {
         if (!event.data().cluster().equals(cluster()) || !isAllowed(queue, event.data())) {
             throw new MalformedEvent("its writer may not publish it");
         }
-        return event.time().isAfter(now) ? new Envelope(event.id(), event.source(), now, event.data()) : event;
+        return event.time().isAfter(now)
+                ? new Envelope(event.id(), event.source(), now, event.data())
+                : event;
     }
 
     private JsonNode value() {
@@ -86,6 +95,7 @@ record QueuedEvent(Store.RawEntry entry) {
                     case AlertResolved resolved -> resolved.alert();
                     default -> "";
                 };
-        return EventQueue.SCHEDULER_ALERTS.contains(alert) && event.subject().equals(event.cluster());
+        return EventQueue.SCHEDULER_ALERTS.contains(alert)
+                && event.subject().equals(event.cluster());
     }
 }

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.context;
 
-import static org.awaitility.Awaitility.await;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.store.Key;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.events.AlertOpened;
@@ -63,7 +63,9 @@ class RefusalsTest {
     void shouldResolveAnAlertWhoseRefusalWasNeverStored() {
         // Given: the previous decider lost its lease between the two writes
         Key<FiringAlert> key = Key.alert("orders", "not-adoptable", "orders");
-        fixture.store.put(key, new FiringAlert("orders", "not-adoptable", "critical", "", "", DeciderFixture.NOW));
+        fixture.store.put(
+                key,
+                new FiringAlert("orders", "not-adoptable", "critical", "", "", DeciderFixture.NOW));
 
         // When
         new Refusals(fixture.alerting(), fixture.book).clear();

@@ -1,12 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Duration;
-import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.recovery.NodeRestart;
-import io.pgbaton.coordinator.recovery.RecoveryContext;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,10 +8,17 @@ import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.RestartRequest.State;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.NextStarts;
 import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.recovery.NodeRestart;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +96,8 @@ class InPlaceRestartTest {
 
         // Then
         assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.empty())).isEmpty();
-        assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.of(ended))).isPresent();
+        assertThat(InPlaceRestart.commandFailure(new Verdict.Dead(), Optional.of(ended)))
+                .isPresent();
     }
 
     @Test
@@ -173,13 +174,24 @@ class InPlaceRestartTest {
                 };
         restarts =
                 new RollingRestarts(
-                        new RecoveryContext(base.spec(), base.dialer(), base.guard(), base.timing(), base.events(), base.clock(), pods),
+                        new RecoveryContext(
+                                base.spec(),
+                                base.dialer(),
+                                base.guard(),
+                                base.timing(),
+                                base.events(),
+                                base.clock(),
+                                pods),
                         fixture.book,
                         () -> CompletableFuture.completedFuture(starts.now()));
         requestRestart();
     }
 
-    private void begin(String program) { fixture = new DeciderFixture("  restart: { command: [\"" + program + "\", \"{node}\"] }\n") .healthy(); restarts = restarts();
+    private void begin(String program) {
+        fixture =
+                new DeciderFixture("  restart: { command: [\"" + program + "\", \"{node}\"] }\n")
+                        .healthy();
+        restarts = restarts();
         requestRestart();
     }
 

@@ -27,7 +27,8 @@ class EventRelayTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final Event APPLIED = new PoolApplied("orders", "pool-0", 4, "pg2", 1, NOW);
-    private static final Event RESOLVED = new AlertResolved("orders", "orders", "backup-failed", NOW);
+    private static final Event RESOLVED =
+            new AlertResolved("orders", "orders", "backup-failed", NOW);
 
     private final MemoryStore store = new MemoryStore();
     private final List<Envelope> events = new ArrayList<>();
@@ -47,7 +48,9 @@ class EventRelayTest {
 
         // Then
         assertThat(events).extracting(Envelope::data).containsExactly(APPLIED, RESOLVED);
-        assertThat(queued()).singleElement().satisfies(entry -> assertThat(entry.json()).contains("alert.resolved"));
+        assertThat(queued())
+                .singleElement()
+                .satisfies(entry -> assertThat(entry.json()).contains("alert.resolved"));
     }
 
     @Test
@@ -84,7 +87,10 @@ class EventRelayTest {
     @Test
     void shouldNotTrustTheIdTheSourceOrAFutureTime() {
         // Given
-        EventQueue.POOLS.add(store, new Envelope("chosen", "/pgbaton/failover-coordinator/a", NOW.plusSeconds(60), APPLIED));
+        EventQueue.POOLS.add(
+                store,
+                new Envelope(
+                        "chosen", "/pgbaton/failover-coordinator/a", NOW.plusSeconds(60), APPLIED));
 
         // When
         process(relay);
@@ -115,7 +121,9 @@ class EventRelayTest {
     @MethodSource("forbidden")
     void shouldDropAForbiddenValueAndPublishTheNext(String value) {
         // Given
-        store.put(new Key<>(EventQueue.POOLS.prefix("orders") + "1", RawValue.class), new RawValue(value));
+        store.put(
+                new Key<>(EventQueue.POOLS.prefix("orders") + "1", RawValue.class),
+                new RawValue(value));
         queue(EventQueue.POOLS, APPLIED);
 
         // When
@@ -147,7 +155,13 @@ class EventRelayTest {
     }
 
     private EventRelay relay() {
-        return new EventRelay(store, "orders"::equals, events::add, () -> true, () -> kafkaDown, InstantSource.fixed(NOW));
+        return new EventRelay(
+                store,
+                "orders"::equals,
+                events::add,
+                () -> true,
+                () -> kafkaDown,
+                InstantSource.fixed(NOW));
     }
 
     private void queue(EventQueue queue, Event event) {

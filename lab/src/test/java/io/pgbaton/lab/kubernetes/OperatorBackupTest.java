@@ -82,7 +82,8 @@ abstract class OperatorBackupTest {
                 .containsPattern("F_[0-9-]+I");
         assertThat(ChartRelease.pgbaton("--cluster", ORDERS.id(), "--json", "drill", "now"))
                 .containsIgnoringCase("\"done\"");
- ORDERS.awaitEvent("io.pgbaton.backup.completed"); ORDERS.awaitEvent("io.pgbaton.drill.completed");
+        ORDERS.awaitEvent("io.pgbaton.backup.completed");
+        ORDERS.awaitEvent("io.pgbaton.drill.completed");
     }
 
     @Test

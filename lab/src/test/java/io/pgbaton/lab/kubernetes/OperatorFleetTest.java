@@ -101,7 +101,8 @@ abstract class OperatorFleetTest {
     @Order(3)
     void shouldRejectConnectionsFromOtherNamespacesAndToTheControlPlane() {
         String pool = SHOP.pods(ORDERS.selector() + "," + NodeFailure.POOLS).getFirst().address();
-        String node = SHOP.pods(ORDERS.selector() + ",pgbaton.io/role=primary").getFirst().address();
+        String node =
+                SHOP.pods(ORDERS.selector() + ",pgbaton.io/role=primary").getFirst().address();
         String gateway = SYSTEM.pods("app.kubernetes.io/name=gateway").getFirst().address();
 
         assertThat(connects(CARTS, pool, 6432)).isTrue();
@@ -112,7 +113,8 @@ abstract class OperatorFleetTest {
         assertThat(connects(PEOPLE, gateway, 8080)).isFalse();
     }
 
-    @Test @Order(4)
+    @Test
+    @Order(4)
     @Timeout(value = 25, unit = TimeUnit.MINUTES) // Four switchovers and recoveries on two cores.
     void shouldFailOverFourPrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
         // Given
@@ -201,10 +203,18 @@ abstract class OperatorFleetTest {
         assertThat(CARTS.podUids()).isEqualTo(pods);
     }
 
-    /** Returns whether a cluster's first node can open a TCP connection. A network policy drops the packets. */
+    /**
+     * Returns whether a cluster's first node can open a TCP connection. A network policy drops the
+     * packets.
+     */
     private static boolean connects(ResourceCluster from, String address, int port) {
-        String script = "timeout 5 bash -c ': </dev/tcp/%s/%d' 2>/dev/null; echo $?".formatted(address, port);
-        return from.kubectl().run("exec", from.name() + "-0", "--container=postgres", "--", "sh", "-c", script).strip().equals("0");
+        String script =
+                "timeout 5 bash -c ': </dev/tcp/%s/%d' 2>/dev/null; echo $?"
+                        .formatted(address, port);
+        return from.kubectl()
+                .run("exec", from.name() + "-0", "--container=postgres", "--", "sh", "-c", script)
+                .strip()
+                .equals("0");
     }
 
     /** Asks a gateway for a cluster's primary, without the API server. */

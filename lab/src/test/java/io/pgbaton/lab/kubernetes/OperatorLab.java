@@ -140,9 +140,9 @@ final class OperatorLab implements AutoCloseable {
         system.run("uncordon", host);
     }
 
-    /** Returns the cluster orders in a new namespace. Its resource does not exist yet. */
+    /** Returns the cluster orders of a namespace. Neither is created. */
     ResourceCluster orders(String namespace) {
-        ChartRelease.createNamespace(api.kubectl(namespace));
+
         return new ResourceCluster(api.kubectl(namespace), "orders");
     }
 

@@ -1,10 +1,10 @@
 package io.pgbaton.lab.kubernetes;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -124,7 +124,10 @@ abstract class OperatorLifecycleTest {
                 .hasMessageContaining("cannot be renamed");
         ORDERS.edit("nodes: 4");
         ORDERS.awaitCondition("Accepted", "False OutdatedVolume");
-        ORDERS.edit("nodes: 3, parameters: { max_connections: 150, max_worker_processes: 9 }"); ORDERS.awaitCondition("Accepted", "False LimitsConflict"); ORDERS.edit("parameters: { max_connections: 210, max_worker_processes: null, primary_conninfo: host=elsewhere }");
+        ORDERS.edit("nodes: 3, parameters: { max_connections: 150, max_worker_processes: 9 }");
+        ORDERS.awaitCondition("Accepted", "False LimitsConflict");
+        ORDERS.edit(
+                "parameters: { max_connections: 210, max_worker_processes: null, primary_conninfo: host=elsewhere }");
         ORDERS.awaitCondition("Accepted", "False InvalidSpec: spec.parameters.primary_conninfo");
         ORDERS.edit("parameters: { primary_conninfo: null, archive_command: id }");
         Kubectl.await(
@@ -178,13 +181,18 @@ abstract class OperatorLifecycleTest {
         // Then
         assertThat(ORDERS.timeline()).isEqualTo(timeline);
         for (String node : List.of("orders-0", "orders-1", "orders-2")) {
-            assertThat(ORDERS.psql(node, "postgres", "select current_setting('max_connections'), current_setting('shared_buffers')"))
+            assertThat(
+                            ORDERS.psql(
+                                    node,
+                                    "postgres",
+                                    "select current_setting('max_connections'), current_setting('shared_buffers')"))
                     .containsExactly("90|160MB");
         }
         CLIENTS.assertNothingLost();
     }
 
-    @Test @Order(7)
+    @Test
+    @Order(7)
     void shouldBringTheDataBackWhenADeletedResourceIsAppliedAgain() {
         // Given
         CLIENTS.stop();

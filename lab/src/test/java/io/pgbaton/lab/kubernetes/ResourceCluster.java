@@ -234,7 +234,18 @@ record ResourceCluster(Kubectl kubectl, String name) {
 
     /** Waits until a gateway has received an event of this cluster from Kafka. */
     void awaitEvent(String type) {
-        await("the event " + type, () -> ChartRelease.pgbaton("--gateway=https://gateway:8080", "--cluster", id(), "--json", "events", "--since", "1h").contains(type));
+        await(
+                "the event " + type,
+                () ->
+                        ChartRelease.pgbaton(
+                                        "--gateway=https://gateway:8080",
+                                        "--cluster",
+                                        id(),
+                                        "--json",
+                                        "events",
+                                        "--since",
+                                        "1h")
+                                .contains(type));
     }
 
     void switchOverTo(String node) {

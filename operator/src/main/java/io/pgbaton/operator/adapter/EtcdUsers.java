@@ -24,7 +24,6 @@ public record EtcdUsers(EtcdAccounts accounts) {
     /** The user of the shared services. */
     public static final String SERVICES = "pgbaton-services";
 
-
     public void ensureControlPlane() {
         accounts.ensureAdministrator(MEMBERS);
         accounts.ensureUser(SERVICES, List.of(writeBelow("/pgbaton/")));
@@ -63,7 +62,8 @@ public record EtcdUsers(EtcdAccounts accounts) {
                                 Key.configurator(Configurator.idPrefix(cluster)).path(),
                                 Key.knownConfigurator(Configurator.idPrefix(cluster)).path())
                         .map(EtcdUsers::writeBelow);
-        // The scheduler stores the result of a requested backup in the audit log. It cannot change the coordinator's alerts.
+        // The scheduler stores the result of a requested backup in the audit log. It cannot change
+        // the coordinator's alerts.
         Stream<Grant> backups =
                 Stream.concat(
                         Stream.of(

@@ -1,6 +1,5 @@
 package io.pgbaton.operator.cluster;
 
-import java.util.List;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -18,6 +17,7 @@ import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.ClusterFileText;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.NotAccepted;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -162,7 +162,9 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
                     file.spec(),
                     Optional.ofNullable(report)
                             .filter(known -> known.declared().equals(before.parameters()))
-                            .map(ParameterReport::nodes).orElse(List.of()), topology.primary());
+                            .map(ParameterReport::nodes)
+                            .orElse(List.of()),
+                    topology.primary());
         }
     }
 

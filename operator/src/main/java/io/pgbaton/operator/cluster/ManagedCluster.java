@@ -138,7 +138,8 @@ public final class ManagedCluster {
                                                         adopted,
                                                         stored.map(MountedFiles.Stored::version)
                                                                 .orElse(null))),
-                        topology.flatMap(known -> placement.examine(names.cluster(), known, pods)).orElse(null),
+                        topology.flatMap(known -> placement.examine(names.cluster(), known, pods))
+                                .orElse(null),
                         backups);
             }
         } catch (StoreUnavailable e) {

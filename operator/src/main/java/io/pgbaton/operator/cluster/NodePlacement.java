@@ -1,10 +1,10 @@
 package io.pgbaton.operator.cluster;
 
-import io.pgbaton.operator.placement.Placement;
-import io.pgbaton.operations.status.PlacementForecast;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.operations.status.PlacementForecast;
 import io.pgbaton.operator.objects.Names;
+import io.pgbaton.operator.placement.Placement;
 import io.pgbaton.operator.placement.Rebalancing;
 import io.pgbaton.operator.placement.SharedFate;
 import io.pgbaton.operator.status.Finding;
@@ -22,16 +22,29 @@ final class NodePlacement {
         this.moves = new Rebalancing(plane.hosts()::fits);
     }
 
-    /** Returns why the loss of the primary's host or zone may prevent a failover, and stores that for {@code pgbaton status}. */
+    /**
+     * Returns why the loss of the primary's host or zone may prevent a failover, and stores that
+     * for {@code pgbaton status}.
+     */
     Optional<Finding> examine(String cluster, Topology topology, List<Pod> pods) {
         Placement placement = plane.hosts().placement().orElse(null);
         if (placement == null) {
-            return Optional.of(Finding.unknown("HostsUnknown", "The operator has not been able to list the Kubernetes nodes yet."));
+            return Optional.of(
+                    Finding.unknown(
+                            "HostsUnknown",
+                            "The operator has not been able to list the Kubernetes nodes yet."));
         }
         Optional<SharedFate.Weakness> weakness =
-                new SharedFate(placement, plane.installation().etcd().size(), topology, Names.podsOf(Names.POSTGRES, pods)).find();
+                new SharedFate(
+                                placement,
+                                plane.installation().etcd().size(),
+                                topology,
+                                Names.podsOf(Names.POSTGRES, pods))
+                        .find();
         new PlacementForecast(plane.store(), cluster)
-                .update(topology.epoch(), weakness.map(SharedFate.Weakness::loss).stream().toList());
+                .update(
+                        topology.epoch(),
+                        weakness.map(SharedFate.Weakness::loss).stream().toList());
         return weakness.map(SharedFate.Weakness::condition);
     }
 

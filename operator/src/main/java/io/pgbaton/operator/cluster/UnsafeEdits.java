@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the edits that a cluster file allows, but that the operator could not complete. Each
@@ -90,23 +89,36 @@ final class UnsafeEdits {
     }
 
     /**
-     * Checks that the changed parameters can take effect with one rolling restart. A higher value that the primary has not started with may always be withdrawn.
+     * Checks that the changed parameters can take effect with one rolling restart. A higher value
+     * that the primary has not started with may always be withdrawn.
      *
      * @param nodes the coordinator's report on the previous parameters; empty if there is none yet
      */
-    static void requireRestartable(ClusterSpec before, ClusterSpec next, List<ParameterReport.Node> nodes, String primary) {
+    static void requireRestartable(
+            ClusterSpec before,
+            ClusterSpec next,
+            List<ParameterReport.Node> nodes,
+            String primary) {
         Predicate<String> active =
                 name ->
                         !before.parameters().containsKey(name)
                                 || nodes.stream()
                                         .filter(node -> node.node().equals(primary))
-                                        .noneMatch(node -> node.pendingRestart().contains(name) || node.drift().containsKey(name));
+                                        .noneMatch(
+                                                node ->
+                                                        node.pendingRestart().contains(name)
+                                                                || node.drift().containsKey(name));
         // A server with a logical replication slot does not start with a lower wal_level.
-        if (walLevel(before).equals(LOGICAL) && !walLevel(next).equals(LOGICAL) && active.test(WAL_LEVEL)) {
-            throw new NotAccepted("LimitLowered", "spec.parameters.wal_level cannot be lowered; set it to logical");
+        if (walLevel(before).equals(LOGICAL)
+                && !walLevel(next).equals(LOGICAL)
+                && active.test(WAL_LEVEL)) {
+            throw new NotAccepted(
+                    "LimitLowered",
+                    "spec.parameters.wal_level cannot be lowered; set it to logical");
         }
         List<String> raised = limits(name -> limit(next, name) > limit(before, name));
-        List<String> lowered = limits(name -> limit(next, name) < limit(before, name) && active.test(name));
+        List<String> lowered =
+                limits(name -> limit(next, name) < limit(before, name) && active.test(name));
         if (!raised.isEmpty() && !lowered.isEmpty()) {
             throw new NotAccepted(
                     CONFLICT,
@@ -115,7 +127,14 @@ final class UnsafeEdits {
         }
         // The report does not say whether a pending limit is raised or lowered.
         List<String> pending =
-                limits(name -> limit(next, name) == limit(before, name) && nodes.stream().anyMatch(node -> node.pendingRestart().contains(name)));
+                limits(
+                        name ->
+                                limit(next, name) == limit(before, name)
+                                        && nodes.stream()
+                                                .anyMatch(
+                                                        node ->
+                                                                node.pendingRestart()
+                                                                        .contains(name)));
         if (!pending.isEmpty() && !(raised.isEmpty() && lowered.isEmpty())) {
             throw new NotAccepted(
                     CONFLICT,

@@ -1,7 +1,7 @@
 package io.pgbaton.operator.placement;
 
-import io.pgbaton.cluster.domain.FailureForecast;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.operator.objects.Installation;
@@ -27,7 +27,8 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
      * @param kind {@code host} or {@code zone}
      * @param remaining what is too little on the other hosts or in the other zones
      */
-    public record Weakness(String reason, String kind, String name, String primary, String remaining) {
+    public record Weakness(
+            String reason, String kind, String name, String primary, String remaining) {
 
         /** Returns the condition FailoverPossible. */
         public Finding condition() {
@@ -39,7 +40,9 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
 
         public FailureForecast.Loss loss() {
             return FailureForecast.Loss.withoutSuccessor(
-                    "the " + kind + " " + name, true, "the other %ss have %s".formatted(kind, remaining));
+                    "the " + kind + " " + name,
+                    true,
+                    "the other %ss have %s".formatted(kind, remaining));
         }
     }
 
@@ -110,7 +113,13 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
         }
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Weakness(reason, kind, name, topology.primary(), String.join(", ", lacking)));
+                : Optional.of(
+                        new Weakness(
+                                reason,
+                                kind,
+                                name,
+                                topology.primary(),
+                                String.join(", ", lacking)));
     }
 
     private static String standbys(QuorumRule rule, List<String> survivors) {

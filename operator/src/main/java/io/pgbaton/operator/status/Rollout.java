@@ -1,14 +1,14 @@
 package io.pgbaton.operator.status;
 
-import io.pgbaton.cluster.spec.Parameters;
-import java.util.Collections;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.postgres.ExtensionSettings;
 import io.pgbaton.operator.resource.BatonCluster;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param primary the recorded primary; null before the cluster is adopted
  * @param blocker why no request should be made now, such as a hold
  * @param pendingParameters the nodes that need a restart for a changed parameter
- * @param limitPending whether one of those parameters is a limit, which can need the primary to restart first
+ * @param limitPending whether one of those parameters is a limit, which can need the primary to
+ *     restart first
  * @param parametersApplied whether the coordinator has set the resource's parameters, so that it is
  *     known which need a restart
  * @param keptNodes the nodes that the resource declares
@@ -37,7 +38,9 @@ public record Rollout(
         @Nullable String primary,
         @Nullable String blocker,
         List<String> pendingParameters,
-        boolean limitPending, boolean parametersApplied, List<String> keptNodes,
+        boolean limitPending,
+        boolean parametersApplied,
+        List<String> keptNodes,
         @Nullable String misplaced) {
 
     /** What the operator does next. */
@@ -81,8 +84,13 @@ public record Rollout(
                 topology == null ? null : topology.primary(),
                 results.rejectedSettings().orElse(blocker(status)),
                 pending,
- parameters != null && parameters.nodes().stream().anyMatch(node -> !Collections.disjoint(node.pendingRestart(), Parameters.LIMITS)),
- parameters != null
+                parameters != null
+                        && parameters.nodes().stream()
+                                .anyMatch(
+                                        node ->
+                                                !Collections.disjoint(
+                                                        node.pendingRestart(), Parameters.LIMITS)),
+                parameters != null
                         ? reachedAllToRestart(parameters, results.nodes())
                         : ExtensionSettings.others(resource.getSpec().parameters()).isEmpty(),
                 kept,

@@ -1,9 +1,5 @@
 package io.pgbaton.operator.cluster;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnsafeEditsTest {
 
@@ -37,7 +37,8 @@ class UnsafeEditsTest {
                     max_connections: 300 | max_connections | max_worker_processes: 16
                     wal_level: Logical   | wal_level       | wal_level: replica
                     """)
-    void shouldAcceptWhatOneRollingRestartCompletes(String before, @Nullable String pending, String next) {
+    void shouldAcceptWhatOneRollingRestartCompletes(
+            String before, @Nullable String pending, String next) {
         assertThatCode(() -> edit(before, pending, next)).doesNotThrowAnyException();
     }
 
@@ -50,7 +51,8 @@ class UnsafeEditsTest {
                     max_connections: 300 | max_connections | max_connections: 300, max_worker_processes: 4 | restarted with the new max_connections
                     wal_level: Logical   |                 | work_mem: 8MB                                 | set it to logical
                     """)
-    void shouldRefuseWhatItCannotComplete(String before, @Nullable String pending, String next, String message) {
+    void shouldRefuseWhatItCannotComplete(
+            String before, @Nullable String pending, String next, String message) {
         assertThatThrownBy(() -> edit(before, pending, next)).hasMessageContaining(message);
     }
 
@@ -70,7 +72,12 @@ class UnsafeEditsTest {
         UnsafeEdits.requireRestartable(
                 spec("parameters: { " + before + " }"),
                 spec("parameters: { " + next + " }"),
-                List.of(new ParameterReport.Node("orders-0", Stream.ofNullable(pending).toList(), new TreeMap<>(), null)),
+                List.of(
+                        new ParameterReport.Node(
+                                "orders-0",
+                                Stream.ofNullable(pending).toList(),
+                                new TreeMap<>(),
+                                null)),
                 "orders-0");
     }
 

@@ -77,10 +77,30 @@ class RolloutTest {
     void shouldRequestNothingDuringAHold() {
         PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
         assertThat(
-                        new Rollout(nodes, POOLS, "n0", "on hold", List.of("n1"), false, true, KEPT, null)
+                        new Rollout(
+                                        nodes,
+                                        POOLS,
+                                        "n0",
+                                        "on hold",
+                                        List.of("n1"),
+                                        false,
+                                        true,
+                                        KEPT,
+                                        null)
                                 .next())
                 .isEqualTo(new Step.Wait("on hold"));
-        assertThat(new Rollout(nodes, POOLS, "n0", null, List.of("n1"), false, true, KEPT, null).next())
+        assertThat(
+                        new Rollout(
+                                        nodes,
+                                        POOLS,
+                                        "n0",
+                                        null,
+                                        List.of("n1"),
+                                        false,
+                                        true,
+                                        KEPT,
+                                        null)
+                                .next())
                 .isEqualTo(new Step.Restart(null));
     }
 
@@ -88,13 +108,17 @@ class RolloutTest {
     void shouldLetTheCoordinatorChooseTheOrderIfALimitChangesTogetherWithThePods() {
         PodGroup nodes = group(changed("n0"), changed("n1"), changed("n2"));
 
-        assertThat(new Rollout(nodes, POOLS, "n0", null, KEPT, true, true, KEPT, null).next()).isEqualTo(new Step.Restart(null));
+        assertThat(new Rollout(nodes, POOLS, "n0", null, KEPT, true, true, KEPT, null).next())
+                .isEqualTo(new Step.Restart(null));
     }
 
-    @Test void shouldMoveAStandbyOnlyAfterTheRestartsThatAnEditNeeds() {
+    @Test
+    void shouldMoveAStandbyOnlyAfterTheRestartsThatAnEditNeeds() {
         PodGroup edited = group(current("n0"), changed("n1"), current("n2"));
         PodGroup nodes = group(current("n0"), current("n1"), current("n2"));
-        assertThat(new Rollout(edited, POOLS, "n0", null, List.of(), false, true, KEPT, "n2").next())
+        assertThat(
+                        new Rollout(edited, POOLS, "n0", null, List.of(), false, true, KEPT, "n2")
+                                .next())
                 .isEqualTo(new Step.Restart("n1"));
         assertThat(new Rollout(nodes, POOLS, "n0", null, List.of(), false, true, KEPT, "n2").next())
                 .isEqualTo(new Step.Move("n2"));
@@ -110,7 +134,8 @@ class RolloutTest {
                                         group(changed("p0"), changed("p1")),
                                         "n0",
                                         null,
-                                        List.of(), false,
+                                        List.of(),
+                                        false,
                                         true,
                                         KEPT,
                                         null)
@@ -122,7 +147,8 @@ class RolloutTest {
                                         group(stopping, changed("p1")),
                                         "n0",
                                         null,
-                                        List.of(), false,
+                                        List.of(),
+                                        false,
                                         true,
                                         KEPT,
                                         null)

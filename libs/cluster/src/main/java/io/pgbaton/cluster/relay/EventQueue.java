@@ -26,7 +26,8 @@ public enum EventQueue {
     public static final int CAPACITY = 100;
 
     /** The alerts that a backup-scheduler raises. */
-    public static final List<String> SCHEDULER_ALERTS = List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
+    public static final List<String> SCHEDULER_ALERTS =
+            List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
 
     private final String service;
 

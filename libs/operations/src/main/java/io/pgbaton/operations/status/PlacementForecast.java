@@ -11,11 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What would happen if the primary's host or zone failed. The operator stores this, because only it knows where all pods run. */
+/**
+ * What would happen if the primary's host or zone failed. The operator stores this, because only it
+ * knows where all pods run.
+ */
 public record PlacementForecast(Store store, String cluster) {
 
     private static final Loss UNKNOWN =
-            new Loss("the primary's host", true, "the result is unknown, because the operator has not checked the hosts since the primary changed");
+            new Loss(
+                    "the primary's host",
+                    true,
+                    "the result is unknown, because the operator has not checked the hosts since the primary changed");
 
     /**
      * Stores the forecast for the primary of an epoch, unless it is unchanged.
@@ -38,7 +44,11 @@ public record PlacementForecast(Store store, String cluster) {
         List<Loss> losses = new ArrayList<>(decided.losses());
         store.get(key())
                 .map(Versioned::value)
-                .map(stored -> stored.epoch().equals(decided.epoch()) ? stored.losses() : List.of(UNKNOWN))
+                .map(
+                        stored ->
+                                stored.epoch().equals(decided.epoch())
+                                        ? stored.losses()
+                                        : List.of(UNKNOWN))
                 .ifPresent(more -> losses.addAll(1, more));
         return new FailureForecast(decided.epoch(), losses);
     }

@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class PlacementForecastTest {
 
-    private static final FailureForecast DECIDED = new FailureForecast(Epoch.FIRST, List.of(new Loss("pg1", false, "pg2 is promoted")));
-    private static final Loss HOST = Loss.withoutSuccessor("the host a", true, "the other hosts have 1 of 3 etcd members");
+    private static final FailureForecast DECIDED =
+            new FailureForecast(Epoch.FIRST, List.of(new Loss("pg1", false, "pg2 is promoted")));
+    private static final Loss HOST =
+            Loss.withoutSuccessor("the host a", true, "the other hosts have 1 of 3 etcd members");
 
     private final MemoryStore store = new MemoryStore();
     private final PlacementForecast placement = new PlacementForecast(store, "orders");
@@ -44,7 +46,8 @@ class PlacementForecastTest {
         placement.update(Epoch.FIRST, List.of());
 
         // When
-        FailureForecast later = placement.addTo(new FailureForecast(Epoch.FIRST.next(), DECIDED.losses()));
+        FailureForecast later =
+                placement.addTo(new FailureForecast(Epoch.FIRST.next(), DECIDED.losses()));
 
         // Then
         assertThat(later.describe().getLast()).contains("the primary's host", "unknown");
