@@ -12,6 +12,7 @@ import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -49,8 +50,10 @@ class WhenShortIT {
         lab.close();
     }
 
+    /** An old primary is a voter before it has rejoined, so the rule alone does not suffice. */
     @BeforeEach
     void awaitWhole() {
+        Await.until("two streaming standbys", SOON, WhenShortIT::bothStream);
         await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
     }
 
@@ -65,7 +68,7 @@ class WhenShortIT {
         write();
         String told = LabAdoption.cli(lab, "status");
         standbys.forEach(lab::start);
-        await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
+        awaitWhole();
 
         // Then
         assertThat(told).contains("asynchronous (n = 0): commits do not wait for", "DEGRADED");
@@ -95,7 +98,7 @@ class WhenShortIT {
 
         // Then
         assertThat(alone.rule().n()).isZero();
-        await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
+        awaitWhole();
         write();
     }
 
@@ -127,7 +130,7 @@ class WhenShortIT {
         write();
         lab.start(standbys.getLast());
         lab.restart(first);
-        await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
+        awaitWhole();
     }
 
     private static String awaitStatus(String text) {
@@ -147,6 +150,19 @@ class WhenShortIT {
 
     private static void await(String what, Predicate<Topology> so) {
         Await.until(what, SOON, () -> topology().pending() == null && so.test(topology()));
+    }
+
+    private static boolean bothStream() {
+        try (Connection connection =
+                        lab.node(topology().primary()).connect(Role.MONITOR, "postgres");
+                Statement statement = connection.createStatement();
+                ResultSet count =
+                        statement.executeQuery(
+                                "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'")) {
+            return count.next() && count.getInt(1) == 2;
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static void write() {
