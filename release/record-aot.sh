@@ -78,7 +78,11 @@ spec:
     replication: { user: pgbaton_repl, passFile: $scratch/pgpass }
   failover: { vantages: [a, b, c] }
 YAML
-    "$launcher" apply --file="$scratch/cluster.yaml" --wait=0s >"$log" 2>&1 || fail "the command could not declare a cluster" "$log"
+    # The checks run this at a low priority, where loading the classes for TLS can take longer than the command waits for etcd.
+    local deadline=$((SECONDS + 180))
+    until "$launcher" apply --file="$scratch/cluster.yaml" --wait=0s >"$log" 2>&1; do
+        { ((SECONDS < deadline)) && grep -q unreachable "$log"; } || fail "the command could not declare a cluster" "$log"
+    done
     # Status 3 means that the data directory is empty and the cluster has no primary yet.
     PGBATON_JAVA_OPTIONS="-XX:AOTCacheOutput=$scratch/command.aot" timeout 180 "$launcher" node prepare --node=a --data="$scratch/data" \
         >"$log" 2>&1 || [[ $? == 3 ]] || fail "'node prepare' failed" "$log"
