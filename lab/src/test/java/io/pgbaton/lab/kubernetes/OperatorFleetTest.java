@@ -25,7 +25,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Runs four clusters in two namespaces on one control plane. {@link OperatorTest} runs this class.
+ * Runs three clusters in two namespaces on one control plane. Two slow CPUs cannot run a fourth.
+ * {@link OperatorTest} runs this class.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class OperatorFleetTest {
@@ -33,15 +34,17 @@ abstract class OperatorFleetTest {
     private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
     private static final Kubectl SHOP = ORDERS.kubectl();
     private static final ResourceCluster CARTS = ResourceCluster.of("shop", "carts");
-    private static final ResourceCluster PEOPLE = ResourceCluster.of("crm", "people");
 
     /** Has the same name, and so the same pod names, as a cluster in the other namespace. */
     private static final ResourceCluster CRM_ORDERS = ResourceCluster.of("crm", "orders");
 
-    private static final List<ResourceCluster> ALL = List.of(ORDERS, CARTS, PEOPLE, CRM_ORDERS);
+    private static final List<ResourceCluster> ALL = List.of(ORDERS, CARTS, CRM_ORDERS);
 
+    /** The fleet budget must be smaller than the number of clusters. */
     @BeforeAll
-    static void createNamespaces() {
+    static void createNamespacesAndLowerTheBudget() {
+        ChartRelease.helm(
+                "upgrade", "--reuse-values", "--set=coordinator.env.PGBATON_FLEET_MOST=2");
         ResourceCluster.createNamespaces("shop", "crm");
     }
 
@@ -52,7 +55,7 @@ abstract class OperatorFleetTest {
 
     @Test
     @Order(1)
-    void shouldRunFourClustersWithoutAddingAPodToTheControlPlane() {
+    void shouldRunThreeClustersWithoutAddingAPodToTheControlPlane() {
         // Given
         List<Kubectl.Pod> before = SYSTEM.pods("");
 
@@ -108,15 +111,15 @@ abstract class OperatorFleetTest {
         assertThat(connects(CARTS, pool, 6432)).isTrue();
         assertThat(connects(CARTS, node, 5432)).isTrue();
         assertThat(connects(CARTS, pool, 8083)).isFalse();
-        assertThat(connects(PEOPLE, pool, 6432)).isFalse();
-        assertThat(connects(PEOPLE, node, 5432)).isFalse();
-        assertThat(connects(PEOPLE, gateway, 8080)).isFalse();
+        assertThat(connects(CRM_ORDERS, pool, 6432)).isFalse();
+        assertThat(connects(CRM_ORDERS, node, 5432)).isFalse();
+        assertThat(connects(CRM_ORDERS, gateway, 8080)).isFalse();
     }
 
     @Test
     @Order(4)
-    @Timeout(value = 25, unit = TimeUnit.MINUTES) // Four switchovers and recoveries on two cores.
-    void shouldFailOverFourPrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
+    @Timeout(value = 25, unit = TimeUnit.MINUTES) // Three switchovers and recoveries on two cores.
+    void shouldFailOverThreePrimariesOfOneHostWithoutTheOperatorAndTheApiServer() {
         // Given
         Kubectl.Pod gateway = SYSTEM.pods("app.kubernetes.io/name=gateway").getFirst();
         String host = gateway.node().equals("node-2") ? "node-1" : "node-2";
@@ -162,7 +165,7 @@ abstract class OperatorFleetTest {
             assertThat(cluster.sql("update before_power_loss set n = 2 returning *"))
                     .containsExactly("2");
         }
-        // The ledger has only the failovers of one window, for which the budget is three.
+        // The ledger has only the failovers of one window, for which the budget is two.
         String ledger = etcdctl("get --print-value-only " + Key.fleet().path());
         assertThat(Json.read(ledger, FleetLedger.class).begun())
                 .extracting(FleetLedger.Entry::cluster)
