@@ -125,8 +125,7 @@ abstract class OperatorFleetTest {
         String host = gateway.node().equals("node-2") ? "node-1" : "node-2";
         Map<String, String> oldPrimaries = new HashMap<>();
         for (ResourceCluster cluster : ALL) {
-            cluster.awaitRecovered();
-            cluster.switchOverTo(cluster.nodeOn(host));
+            movePrimaryTo(host, cluster);
             cluster.sql("create table before_power_loss as select 1 as n");
             oldPrimaries.put(cluster.id(), cluster.primary());
         }
@@ -204,6 +203,20 @@ abstract class OperatorFleetTest {
         clashing.awaitCondition("Accepted", "False NameConflict: StatefulSet shop/carts-pool");
         clashing.delete();
         assertThat(CARTS.podUids()).isEqualTo(pods);
+    }
+
+    /**
+     * Three clusters leave two slow CPUs so little time that a node can miss a statement's timeout.
+     * The switchover is then rolled back, and is requested again.
+     */
+    private static void movePrimaryTo(String host, ResourceCluster cluster) {
+        ResourceCluster.await(
+                "the primary to move to " + host,
+                () -> {
+                    cluster.awaitRecovered();
+                    cluster.switchOverTo(cluster.nodeOn(host));
+                    return true;
+                });
     }
 
     /**
