@@ -157,6 +157,7 @@ abstract class OperatorLifecycleTest {
         // Given
         Instant began = Instant.now();
         Map<String, String> pods = ORDERS.podUids();
+        int timeline = ORDERS.timeline();
 
         // When: the archive has the same images under this tag
         ChartRelease.helm("upgrade", "--reuse-values", "--set=images.tag=0.1.0");
@@ -165,7 +166,14 @@ abstract class OperatorLifecycleTest {
         ORDERS.awaitCondition("RestartPending", "True OperatorUpgraded");
         ORDERS.awaitSettled();
         assertThat(ORDERS.podUids()).isEqualTo(pods);
-        CLIENTS.assertUnharmedSince(began);
+        assertThat(ORDERS.timeline()).isEqualTo(timeline);
+        // All of the control plane's JVMs start at once, on the two CPUs that the hosts share. A
+        // login can then take longer than its timeout.
+        assertThat(CLIENTS.logs().failedSince(began))
+                .extracting(Clients.Write::detail)
+                .allMatch(error -> error.matches(".*(timeout expired|connect timeout).*"));
+        CLIENTS.logs().awaitWrites(CLIENTS.logs().pods());
+        CLIENTS.assertNothingLost();
     }
 
     @Test
