@@ -167,13 +167,7 @@ abstract class OperatorLifecycleTest {
         ORDERS.awaitSettled();
         assertThat(ORDERS.podUids()).isEqualTo(pods);
         assertThat(ORDERS.timeline()).isEqualTo(timeline);
-        // All of the control plane's JVMs start at once, on the two CPUs that the hosts share. A
-        // login can then take longer than its timeout.
-        assertThat(CLIENTS.logs().failedSince(began))
-                .extracting(Clients.Write::detail)
-                .allMatch(error -> error.matches(".*(timeout expired|connect timeout).*"));
-        CLIENTS.logs().awaitWrites(CLIENTS.logs().pods());
-        CLIENTS.assertNothingLost();
+        CLIENTS.assertUnharmedSince(began);
     }
 
     @Test
