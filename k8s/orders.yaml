@@ -6,5 +6,5 @@ spec:
   nodes: 3
   database: orders
   storage: { size: 20Gi }
-  resources: { cpu: 100m, memory: 1Gi }
+  resources: { cpu: 250m, memory: 1Gi }
   parameters: { max_connections: 200 }

@@ -31,7 +31,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        pgbaton.io/spec-hash: 6a7a10f7022897d2
+        pgbaton.io/spec-hash: 699aea52dc5d3ad8
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: pgbaton
@@ -97,7 +97,7 @@ spec:
           limits:
             memory: 1Gi
           requests:
-            cpu: 100m
+            cpu: 250m
             memory: 1Gi
         securityContext:
           allowPrivilegeEscalation: false

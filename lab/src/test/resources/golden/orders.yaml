@@ -31,7 +31,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        pgbaton.io/spec-hash: 2d772b45453e78cd
+        pgbaton.io/spec-hash: 82cc3c5c9c665a68
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: pgbaton
@@ -96,7 +96,7 @@ spec:
           limits:
             memory: 1Gi
           requests:
-            cpu: 100m
+            cpu: 250m
             memory: 1Gi
         securityContext:
           allowPrivilegeEscalation: false
@@ -293,7 +293,7 @@ spec:
           limits:
             memory: 256Mi
           requests:
-            cpu: 50m
+            cpu: 200m
             memory: 32Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -115,9 +115,11 @@ public final class PoolSet {
                 .endExec()
                 .endPreStop()
                 .endLifecycle()
+                // Every login and query passes through PgBouncer. On a saturated host, it must get
+                // more CPU time than a service that is starting.
                 .withResources(
                         Pods.resources(
-                                new Quantity("50m"), new Quantity("32Mi"), new Quantity("256Mi")))
+                                new Quantity("200m"), new Quantity("32Mi"), new Quantity("256Mi")))
                 .withVolumeMounts(
                         mount("configuration", "/etc/pgbaton"),
                         mount("passwords", Pods.PASSWORDS),
