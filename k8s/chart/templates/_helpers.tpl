@@ -146,7 +146,7 @@ XDG_CACHE_HOME: /tmp/cache
 {{- if .Values.kafka.bootstrapServers }}
 KAFKA_BOOTSTRAP_SERVERS: {{ quote .Values.kafka.bootstrapServers }}
 {{- else }}
-KAFKA_BOOTSTRAP_SERVERS: kafka:9092
+KAFKA_BOOTSTRAP_SERVERS: kafka-broker:9092
 KAFKA_SECURITY_PROTOCOL: SSL
 KAFKA_SSL_TRUSTSTORE_TYPE: PEM
 KAFKA_SSL_TRUSTSTORE_LOCATION: /run/secrets/tls/ca.crt

@@ -1,4 +1,18 @@
 {{- if not .Values.kafka.bootstrapServers }}
+# This Service is headless, because kube-proxy rejects connections to one without endpoints. Linux keeps that error on a socket
+# whose repeated SYN then succeeds, and Kafka's client spins on it for as long as the connection lasts.
+apiVersion: v1
+kind: Service
+metadata:
+  name: kafka-broker
+  namespace: {{ .Release.Namespace }}
+spec:
+  clusterIP: None
+  selector: { app.kubernetes.io/name: kafka }
+  ports:
+    - { name: kafka, port: 9092 }
+---
+# The bootstrap address of earlier versions. Kubernetes cannot make an existing Service headless.
 apiVersion: v1
 kind: Service
 metadata:
@@ -32,7 +46,7 @@ spec:
           # The broker exits on SIGHUP, and so is restarted with a renewed certificate.
           command: [tini, --, pgbaton-reload, /run/secrets/tls, --, pgbaton-kafka]
           env:
-            - { name: KAFKA_ADVERTISED, value: "kafka:9092" }
+            - { name: KAFKA_ADVERTISED, value: "kafka-broker:9092" }
             # The clusters' pods have certificates of the same CA, but must not publish observations that could cause a failover.
             - { name: KAFKA_USERS, value: "User:CN=pgbaton-services;User:CN=pgbaton-kafka" }
           ports:

@@ -83,6 +83,28 @@ class ChartTest {
         assertThat(render()).isEqualTo(render()).noneMatch(object -> kind(object).equals("Secret"));
     }
 
+    /** A connection that kube-proxy has rejected once would make Kafka's client spin. */
+    @Test
+    void shouldConnectToTheBrokerThroughAHeadlessService() throws IOException {
+        // Given
+        List<JsonNode> objects = render();
+
+        // When
+        List<String> headless =
+                objects.stream()
+                        .filter(object -> object.at("/spec/clusterIP").asText().equals("None"))
+                        .map(service -> service.at("/metadata/name").asText() + ":9092")
+                        .toList();
+
+        // Then
+        assertThat(objects)
+                .flatMap(object -> object.findParents("value"))
+                .filteredOn(one -> one.path("name").asText().matches("KAFKA_(ADVERT|BOOTSTRAP).*"))
+                .extracting(one -> one.path("value").asText())
+                .isNotEmpty()
+                .isSubsetOf(headless);
+    }
+
     @Test
     void shouldApplyTheOptionsToEveryPod() throws IOException {
         // When
@@ -106,7 +128,7 @@ class ChartTest {
                         });
         assertThat(objects.toString())
                 .contains("broker:9093", "PGBATON_PROBE_TIMEOUT", "PodMonitor")
-                .doesNotContain("kafka:9092", "KAFKA_SSL");
+                .doesNotContain("kafka-broker", "KAFKA_SSL");
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ public record ControlPlaneCertificates(KubernetesObjects objects, Installation i
                         SERVICES,
                         subject(EtcdUsers.SERVICES, services),
                         KAFKA,
-                        subject(KAFKA, Stream.of("kafka")))
+                        subject(KAFKA, Stream.of("kafka", "kafka-broker")))
                 .forEach(
                         (name, subject) ->
                                 objects.updateSecret(
