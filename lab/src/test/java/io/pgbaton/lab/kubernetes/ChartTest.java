@@ -128,7 +128,7 @@ class ChartTest {
                         });
         assertThat(objects.toString())
                 .contains("broker:9093", "PGBATON_PROBE_TIMEOUT", "PodMonitor")
-                .doesNotContain("kafka-broker", "KAFKA_SSL");
+                .doesNotContain("kafka:9092", "kafka-broker", "KAFKA_SSL");
     }
 
     @ParameterizedTest
