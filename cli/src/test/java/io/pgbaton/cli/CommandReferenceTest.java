@@ -2,14 +2,21 @@ package io.pgbaton.cli;
 
 import io.pgbaton.cli.help.CommandPage;
 import io.pgbaton.events.GeneratedFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.ArgSpec;
 
-/** Generates docs/commands.md from the commands' annotations, and tests that it is up to date. */
+/**
+ * Generates the command reference from the commands' annotations, and tests that it is up to date.
+ */
 class CommandReferenceTest {
+
+    private static final Pattern PAGE = Pattern.compile("docs/[a-z/-]+\\.md");
 
     private static final String INTRODUCTION =
             """
@@ -31,7 +38,8 @@ class CommandReferenceTest {
         HelpTest.pages().forEach(page -> blocks.addAll(section(page)));
 
         // Then
-        GeneratedFiles.hold(Path.of("../docs/commands.md"), String.join("\n\n", blocks) + "\n");
+        GeneratedFiles.hold(
+                Path.of("../docs/reference/commands.md"), String.join("\n\n", blocks) + "\n");
     }
 
     private static List<String> section(CommandPage page) {
@@ -79,8 +87,22 @@ class CommandReferenceTest {
 
     /** Formats options as code, links to the manual's pages, and escapes Markdown's markers. */
     private static String markdown(String text) {
-        return text.replaceAll("[*~<]", "\\\\$0")
-                .replaceAll("(?<![\\w-])--?[a-zA-Z][a-z-]*", "`$0`")
-                .replaceAll("docs/([a-z-]+\\.md)", "[$1]($1)");
+        String escaped =
+                text.replaceAll("[*~<]", "\\\\$0")
+                        .replaceAll("(?<![\\w-])--?[a-zA-Z][a-z-]*", "`$0`");
+        return PAGE.matcher(escaped).replaceAll(page -> linkToPage(page.group()));
+    }
+
+    /** The help texts name symbolic links, which a browser may not follow. */
+    private static String linkToPage(String name) {
+        try {
+            Path page = Path.of("..", name).toRealPath();
+            return "[%s](%s)"
+                    .formatted(
+                            page.getFileName(),
+                            Path.of("../docs/reference").toRealPath().relativize(page));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

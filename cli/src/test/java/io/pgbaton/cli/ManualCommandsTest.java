@@ -74,7 +74,8 @@ class ManualCommandsTest {
         Map<String, List<String>> files = new HashMap<>();
         Map<String, Object> example = new HashMap<>();
         for (ManualPages.Block block : ManualPages.blocks()) {
-            if (block.page().equals("docs/cluster-file.md") && block.language().equals("yaml")) {
+            if (block.page().equals("docs/reference/cluster-file.md")
+                    && block.language().equals("yaml")) {
                 example.putAll(new Yaml().load(block.text()));
             }
         }

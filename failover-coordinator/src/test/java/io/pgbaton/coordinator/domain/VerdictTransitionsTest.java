@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class VerdictTransitionsTest {
 
-    private static final Path SPECIFICATION = Path.of("..", "docs", "failover.md");
+    private static final Path SPECIFICATION = Path.of("..", "docs", "design", "failover.md");
     private static final Pattern ROW =
             Pattern.compile("\\| ([a-z][a-z-]*) \\| ([a-z][a-z, -]*) \\|");
 

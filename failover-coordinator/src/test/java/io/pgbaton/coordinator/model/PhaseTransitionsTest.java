@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class PhaseTransitionsTest {
 
-    private static final Path SPECIFICATION = Path.of("..", "docs", "failover.md");
+    private static final Path SPECIFICATION = Path.of("..", "docs", "design", "failover.md");
     private static final Pattern ARROW = Pattern.compile("(\\[\\*]|[A-Z]+) --> [A-Z]+");
     private static final int HISTORIES = Integer.getInteger("model.transitions", 40);
     private static final int MOVES = 200;

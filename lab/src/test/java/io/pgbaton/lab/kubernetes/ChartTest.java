@@ -143,11 +143,11 @@ class ChartTest {
     }
 
     @Test
-    void shouldAcceptTheValuesOfTheProductionPage(@TempDir Path directory) throws IOException {
+    void shouldAcceptTheManualsValuesForProduction(@TempDir Path directory) throws IOException {
         // Given
-        String page = Files.readString(Path.of("../docs/kubernetes-production.md"));
+        String page = Files.readString(Path.of("../docs/install/kubernetes.md"));
         Path values = directory.resolve("values.yaml");
-        Files.writeString(values, page.split("```(yml)?", 3)[1]);
+        Files.writeString(values, page.split("```yml", 3)[1].split("```", 2)[0]);
 
         // When, Then
         assertThat(render("--values=" + values))

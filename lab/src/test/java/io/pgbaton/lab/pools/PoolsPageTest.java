@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PoolsPageTest {
 
     /**
-     * Settings that docs/pools.md need not show: pgpool-II's defaults, or values specific to the
+     * Settings that the manual need not show: pgpool-II's defaults, or values specific to the
      * playbook.
      */
     private static final Set<String> OTHERS =
@@ -27,11 +27,13 @@ class PoolsPageTest {
                     "include = 'watchdog.conf'",
                     "ssl = on");
 
-    /** docs/pools.md must show the PgBouncer settings that all lab clients are tested with. */
+    /**
+     * docs/install/pools.md must show the PgBouncer settings that all lab clients are tested with.
+     */
     @Test
     void shouldShowTheSettingsThatTheLabRunsWith() throws IOException {
         // When
-        String page = Files.readString(Path.of("../docs/pools.md"));
+        String page = Files.readString(Path.of("../docs/install/pools.md"));
 
         // Then
         assertThat(page).contains(PgBouncerServer.recommended());
@@ -48,7 +50,7 @@ class PoolsPageTest {
                         .toList();
 
         // When
-        Stream<String> page = Files.readString(Path.of("../docs/pools.md")).lines();
+        Stream<String> page = Files.readString(Path.of("../docs/install/pgpool.md")).lines();
 
         // Then
         assertThat(page.map(line -> line.replaceFirst(" +#.*", ""))).containsAll(settings);

@@ -70,7 +70,7 @@ class RequiredSettingsTest {
     @Test
     void shouldBeExactlyThoseOfTheManual() throws IOException {
         // Given
-        String page = read("docs/setup.md");
+        String page = read("docs/install/servers.md");
         String table = page.substring(page.indexOf("| setting | why |")).split("\n\n", 2)[0];
         String firstColumn = table.replaceAll("(?m)^\\| ([^|]*).*", "$1");
 

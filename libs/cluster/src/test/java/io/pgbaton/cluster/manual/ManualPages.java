@@ -125,11 +125,14 @@ public final class ManualPages {
     }
 
     private static List<Path> pages() {
-        try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
                             Stream.of("README.md", "CONTRIBUTING.md", "ansible/README.md")
                                     .map(ROOT::resolve),
-                            docs.filter(page -> page.toString().endsWith(".md")).sorted())
+                            docs.filter(page -> page.toString().endsWith(".md"))
+                                    .filter(page -> !Files.isSymbolicLink(page))
+                                    .filter(page -> !name(page).contains("/decisions/"))
+                                    .sorted())
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
