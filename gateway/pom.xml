@@ -126,8 +126,13 @@
         <directory>../docs</directory>
         <targetPath>docs</targetPath>
         <includes>
-          <include>*.md</include>
+          <include>README.md</include>
+          <include>*/**/*.md</include>
         </includes>
+        <excludes>
+          <!-- A symbolic link to design/decisions. -->
+          <exclude>decisions/**</exclude>
+        </excludes>
       </resource>
     </resources>
     <plugins>

@@ -45,6 +45,16 @@ class ClustersApiTest extends ApiFixture {
     }
 
     @ParameterizedTest
+    @CsvSource({"refusals.md", "reference/alerts.md"})
+    void shouldServeTheManualUnderItsPresentAndFormerNames(String page) {
+        as(SHARED_TOKEN)
+                .get("/docs/" + page)
+                .then()
+                .statusCode(200)
+                .body(containsString("<h3 id=\"no-writes\">"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "nodes/pg1/primary, 503",
         "nodes/pg2/replica?lag=10MB, 503",

@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** {@code GET /docs/{page}}: serves the manual pages that alerts link to. */
-@Path("/docs/{page}")
+@Path("/docs/{page:.+}")
 public class ManualResource {
 
     @GET

@@ -2,28 +2,119 @@ package io.pgbaton.gateway.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManualTest {
 
-    /** Alerts link to these headings. */
+    private static final Path DOCS = Path.of("../docs");
+    private static final Pattern LINK = Pattern.compile("href=\"([^\":]+)\"");
+    private static final Map<String, String> RENDERED = new HashMap<>();
+
+    static Stream<String> released() throws IOException {
+        return Files.readAllLines(Path.of("src/test/resources/released-pages.txt")).stream()
+                .filter(line -> !line.startsWith("#"));
+    }
+
+    /** Returns the names of all pages, including the symbolic links. */
+    static List<String> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(DOCS)) {
+            return files.map(file -> DOCS.relativize(file).toString())
+                    .filter(name -> name.endsWith(".md"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"refusals.md, disk-full", "backups.md, backup-failed"})
-    void shouldHaveWhatAlertsLinkTo(String page, String heading) {
-        assertThat(Manual.html(page).orElseThrow()).contains("<h3 id=\"" + heading + "\">");
+    @MethodSource("released")
+    void shouldHaveWhatReleasedVersionsPrint(String reference) throws IOException {
+        // Given
+        URI place = URI.create(reference);
+
+        // Then
+        assertThat(pages()).contains(place.getPath());
+        assertResolves(place);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldServeTheSameTextAsTheRepository(String page) throws IOException {
+        // Given
+        String target = DOCS.toRealPath().relativize(DOCS.resolve(page).toRealPath()).toString();
+
+        // Then
+        assertThat(withoutLinks(html(page))).isEqualTo(withoutLinks(html(target))).contains("<h1");
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void shouldLinkOnlyToWhatExists(String page) {
+        // Given
+        URI base = URI.create("/docs/" + page);
+
+        // When
+        List<URI> links =
+                LINK.matcher(html(page))
+                        .results()
+                        .map(link -> base.resolve(link.group(1)))
+                        .toList();
+
+        // Then: the first link is the stylesheet
+        assertThat(links.getFirst()).hasToString("/page.css");
+        assertThat(links.subList(1, links.size()))
+                .allSatisfy(
+                        link -> {
+                            if (link.getPath().startsWith("/docs/")) {
+                                assertResolves(URI.create("/docs/").relativize(link));
+                            } else {
+                                assertThat(Path.of(".." + link.getPath())).exists();
+                            }
+                        });
     }
 
     @Test
     void shouldShowTables() {
-        assertThat(Manual.html("gateway.md").orElseThrow()).contains("<td>");
+        assertThat(html("start/support.md")).contains("<td>");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none.md", "../application.properties", "refusals", ""})
+    @ValueSource(
+            strings = {
+                "none.md",
+                "../application.properties",
+                "start/../README.md",
+                "moved.properties",
+                "refusals",
+                ""
+            })
     void shouldReturnNothingForOtherNames(String name) {
         assertThat(Manual.html(name)).isEmpty();
+    }
+
+    private static void assertResolves(URI place) {
+        String wanted = place.getFragment() == null ? "<h1" : " id=\"" + place.getFragment() + "\"";
+        assertThat(html(place.getPath()).contains(wanted)).as(place.toString()).isTrue();
+    }
+
+    private static String html(String page) {
+        return RENDERED.computeIfAbsent(
+                page,
+                _ -> Manual.html(page).orElseThrow(() -> new AssertionError("no page " + page)));
+    }
+
+    private static String withoutLinks(String html) {
+        return LINK.matcher(html).replaceAll("");
     }
 }
