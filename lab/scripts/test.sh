@@ -79,6 +79,10 @@ say "testing the error messages of ./pgbaton (no root, no network, no disk space
 trouble=$(in_time "the tests of ./pgbaton's error messages" "$here/lab/scripts/trouble-test.sh" "$here") || status=1
 read -r trouble_passed _ trouble_failed _ <<<"${trouble:-0 passed, 1 failed}"
 
+say "running the commands of the quick start"
+quick_failed=0
+in_time "the quick start" "$here/lab/scripts/quick-start-test.sh" "$here" || quick_failed=1 status=1
+
 # Test the packages and the playbook on three booted hosts, using the packages that checks.sh built.
 hosts_passed=0 hosts_failed=0
 if ((status == 0)) && hosts_can_boot; then
@@ -105,10 +109,10 @@ count_tests
 if read -r pipelines_passed _ pipelines_failed _ pipelines_skipped _ 2>/dev/null <"$here/target/checks/target/pipelines-test.txt"; then
     tests=$((tests + pipelines_passed + pipelines_failed + pipelines_skipped))
 fi
-tests=$((tests + trouble_passed + trouble_failed + hosts_passed + hosts_failed))
+tests=$((tests + 1 + trouble_passed + trouble_failed + hosts_passed + hosts_failed))
 if ((skipped > 0)); then tell_skipped; fi
 if ((failed > 0)); then tell_failed; fi
-failed=$((failed + trouble_failed + hosts_failed + ${pipelines_failed:-0}))
+failed=$((failed + quick_failed + trouble_failed + hosts_failed + ${pipelines_failed:-0}))
 skipped=$((skipped + ${pipelines_skipped:-0}))
 # shellcheck disable=SC2310 # only its exit status indicates failure
 if ! tell_costs && ((${#long_chosen[@]} == 0)); then
