@@ -45,7 +45,7 @@ class PatroniClusterTest {
 
         // Then
         CLUSTER.awaitStandby(before);
-        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).as(this::logsOfThePools).isEmpty();
     }
 
     @Test
@@ -59,7 +59,7 @@ class PatroniClusterTest {
 
         // Then
         CLUSTER.awaitStandby(before);
-        assertThat(CLUSTER.clients().failedSince(began)).isEmpty();
+        assertThat(CLUSTER.clients().failedSince(began)).as(this::logsOfThePools).isEmpty();
     }
 
     /** Does not expect a failover, because Patroni may restart PostgreSQL in the same pod. */
@@ -81,5 +81,17 @@ class PatroniClusterTest {
     @Order(4)
     void shouldHaveKeptAllAcknowledgedWrites() {
         assertThat(CLUSTER.lost()).isEmpty();
+    }
+
+    /** The namespace is deleted after the tests, so a failure must include these logs. */
+    private String logsOfThePools() {
+        return CLUSTER.kubectl()
+                .run(
+                        "logs",
+                        "--selector=app.kubernetes.io/name=pgbouncer",
+                        "--all-containers",
+                        "--prefix",
+                        "--tail=-1",
+                        "--since-time=" + began);
     }
 }
