@@ -10,11 +10,17 @@ import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
+import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.identity.StagingCopy;
+import io.pgbaton.lab.server.PgpoolServer;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.ServiceKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -151,6 +157,52 @@ class PgpoolChainIT {
         awaitAllNodes(primary, "none");
     }
 
+    /** pgpool-II opens no session while it uses a standby that is down. */
+    @Test
+    void shouldKeepStandbysDetachedWithoutLoadBalancing() throws IOException {
+        // Given
+        Lab lab = ADOPTED.lab();
+        String first = ADOPTED.topology().primary();
+        String standby = others(first).getFirst();
+        restartPgpoolWith("load_balance_mode = off");
+        try {
+            awaitNodes(first, others(first));
+
+            // When
+            lab.stop(standby);
+            boolean writable = acceptsWrites(lab);
+            lab.start(standby);
+            Health.await(lab);
+            DrillOutcome planned = drill((ignored, primary) -> moveTo(standby));
+            awaitNodes(standby, others(standby));
+            Health.await(lab);
+            DrillOutcome killed = drill(Lab::kill);
+            lab.restart(killed.oldPrimary());
+
+            // Then
+            assertThat(writable).isTrue();
+            assertThat(planned.good() && planned.moved()).as("%s", planned).isTrue();
+            assertThat(planned.load().failedStatements()).as("%s", planned).isZero();
+            assertThat(killed.good() && killed.moved()).as("%s", killed).isTrue();
+            String last = killed.sealedPrimary().orElseThrow();
+            awaitNodes(last, others(last));
+        } finally {
+            restartPgpoolWith("load_balance_mode = on");
+        }
+        awaitAllNodes(ADOPTED.topology().primary(), "none");
+    }
+
+    private static void restartPgpoolWith(String setting) throws IOException {
+        Lab lab = ADOPTED.lab();
+        PgpoolServer pgpool = lab.pgpool();
+        Path file = pgpool.run().of(pgpool.name()).resolve("pgpool.conf");
+        Files.writeString(file, setting + "\n", StandardOpenOption.APPEND);
+        // A smart shutdown would wait for PgBouncer's sessions.
+        lab.signal(pgpool.name(), "INT");
+        Await.until("pgpool-II to stop", SOON, () -> lab.pid(pgpool.name()).isEmpty());
+        lab.start(pgpool.host());
+    }
+
     /** Returns the names of all nodes except the given ones. */
     private static List<String> others(String... names) {
         return ADOPTED.lab().nodes().stream()
@@ -188,6 +240,10 @@ class PgpoolChainIT {
      * except {@code out}, which an operator detached.
      */
     private static void awaitAllNodes(String primary, String out) {
+        awaitNodes(primary, List.of(out));
+    }
+
+    private static void awaitNodes(String primary, List<String> detached) {
         Map<String, String> wanted = new TreeMap<>();
         ADOPTED.lab()
                 .nodes()
@@ -195,7 +251,7 @@ class PgpoolChainIT {
                         node ->
                                 wanted.put(
                                         node.address(),
-                                        (node.name().equals(out) ? "down " : "up ")
+                                        (detached.contains(node.name()) ? "down " : "up ")
                                                 + (node.name().equals(primary)
                                                         ? "primary"
                                                         : "standby")));

@@ -1,6 +1,8 @@
 package io.pgbaton.pools.domain;
 
-/** One PCP command for a pgpool-II; see {@link PgpoolPlan}. */
+import java.util.List;
+
+/** One change to the backends of a pgpool-II; see {@link PgpoolPlan}. */
 public sealed interface PgpoolAction {
 
     /** Attaches a detached backend. */
@@ -11,6 +13,15 @@ public sealed interface PgpoolAction {
      * that is attached again.
      */
     record SetPrimary(int backend) implements PgpoolAction {}
+
+    /** Detaches a backend. */
+    record Detach(int backend) implements PgpoolAction {}
+
+    /**
+     * Detaches some backends and then attaches another. pgpool closes all sessions, and its search
+     * for the primary finds only that backend.
+     */
+    record Replace(List<Integer> detach, int attach) implements PgpoolAction {}
 
     /** Sends no command, and reports the reason. */
     record Refuse(String reason) implements PgpoolAction {}

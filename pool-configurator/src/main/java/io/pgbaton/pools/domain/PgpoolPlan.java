@@ -17,6 +17,9 @@ import java.util.Set;
  *       again, unless it must stay detached.
  * </ol>
  *
+ * <p>A pgpool that sends no queries to standbys has only the primary attached. The new primary then
+ * replaces the old one.
+ *
  * @param timeline the timeline on which the target node was sealed as the primary
  */
 public record PgpoolPlan(Target target, int timeline) {
@@ -26,8 +29,12 @@ public record PgpoolPlan(Target target, int timeline) {
         return reached.identified() && !reached.recovering() && reached.timeline() == timeline;
     }
 
-    /** Returns the next command that is needed to make the target pgpool's primary. */
-    public PgpoolAction nextCommand(List<PgpoolBackend> backends) {
+    /**
+     * Returns the next command that is needed to make the target pgpool's primary.
+     *
+     * @param onlyThePrimary whether the standbys must stay detached
+     */
+    public PgpoolAction nextCommand(List<PgpoolBackend> backends, boolean onlyThePrimary) {
         Optional<PgpoolBackend> wanted = preferredBackend(backends, target.node());
         if (wanted.isEmpty()) {
             return new PgpoolAction.Refuse(
@@ -38,9 +45,21 @@ public record PgpoolPlan(Target target, int timeline) {
                             + "); add it with the host and port from the cluster file, and reload pgpool");
         }
         int id = wanted.get().id();
-        return wanted.get().attached()
-                ? new PgpoolAction.SetPrimary(id)
+        if (wanted.get().attached()) {
+            return new PgpoolAction.SetPrimary(id);
+        }
+        List<Integer> others = attachedToOtherNodes(backends);
+        return onlyThePrimary && !others.isEmpty()
+                ? new PgpoolAction.Replace(others, id)
                 : new PgpoolAction.Attach(id);
+    }
+
+    /** Returns the numbers of the attached backends that are not the target. */
+    public List<Integer> attachedToOtherNodes(List<PgpoolBackend> backends) {
+        return backends.stream()
+                .filter(backend -> backend.attached() && !backend.node().equals(target.node()))
+                .map(PgpoolBackend::id)
+                .toList();
     }
 
     /**

@@ -55,11 +55,22 @@ public interface Pgpool {
      */
     boolean isWatchdogStandby() throws ConsoleFailure;
 
+    /**
+     * Returns whether this pgpool sends no queries to standbys, which must then stay detached. Must
+     * be called after {@link #backends}.
+     */
+    boolean usesOnlyThePrimary();
+
     /** Attaches a backend. Returns before the command has taken effect. */
     void attach(int backend) throws ConsoleFailure;
 
     /** Detaches a backend. Returns before the command has taken effect. */
     void detach(int backend) throws ConsoleFailure;
+
+    /**
+     * Detaches some backends and attaches another. Returns before the commands have taken effect.
+     */
+    void replace(List<Integer> detach, int attach) throws ConsoleFailure;
 
     /**
      * Makes a backend pgpool's primary and detaches all others. Returns before the command has

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *       pgpool's own report is used.
  *   <li>A command that has no effect is repeated at increasing intervals.
  *   <li>From the next check on, the live standbys are reattached, except those that {@link
- *       PgpoolStandbys} keeps detached.
+ *       PgpoolStandbys} keeps detached. If pgpool sends no queries to standbys, all of them are
+ *       detached instead.
  * </ol>
  *
  * <p>A watchdog's leader executes the commands sent to any member, including duplicates, and closes
@@ -162,8 +163,8 @@ final class PgpoolReconciler implements PoolReconciler {
     }
 
     /**
-     * Handles a pgpool that routes to the target, and reattaches its standbys from the second check
-     * on.
+     * Handles a pgpool that routes to the target, and attaches or detaches its standbys from the
+     * second check on.
      *
      * @param trouble a problem that remains despite the correct routing, or null if there is none
      */
@@ -180,7 +181,12 @@ final class PgpoolReconciler implements PoolReconciler {
             return Outcome.SETTLED;
         }
         try {
-            reattachStandbys(plan, streaming);
+            List<PgpoolBackend> backends = access.pgpool().backends();
+            if (access.pgpool().usesOnlyThePrimary()) {
+                detachStandbys(plan, backends);
+            } else {
+                reattachStandbys(plan, backends, streaming);
+            }
         } catch (ConsoleFailure e) {
             return onProblem(plan, String.valueOf(e.getMessage()));
         } catch (StoreUnavailable e) {
@@ -195,8 +201,18 @@ final class PgpoolReconciler implements PoolReconciler {
         return Outcome.SETTLED;
     }
 
-    private void reattachStandbys(PgpoolPlan plan, Set<String> streaming) throws ConsoleFailure {
-        List<PgpoolBackend> backends = access.pgpool().backends();
+    private void detachStandbys(PgpoolPlan plan, List<PgpoolBackend> backends)
+            throws ConsoleFailure {
+        for (int standby : plan.attachedToOtherNodes(backends)) {
+            if (access.claim().tryClaim(plan.target().epoch())) {
+                perform(new PgpoolAction.Detach(standby));
+            }
+        }
+    }
+
+    private void reattachStandbys(
+            PgpoolPlan plan, List<PgpoolBackend> backends, Set<String> streaming)
+            throws ConsoleFailure {
         String primary = plan.target().node();
         Set<String> returning = standbys.reattachable(backends, primary, streaming);
         for (PgpoolBackend standby : plan.backendsToAttach(backends, returning)) {
@@ -233,7 +249,7 @@ final class PgpoolReconciler implements PoolReconciler {
             return true;
         }
         return order != null
-                && order.action() instanceof PgpoolAction.SetPrimary
+                && !(order.action() instanceof PgpoolAction.Attach)
                 && order.mayStillTakeEffect(target, clock.instant());
     }
 
@@ -245,7 +261,8 @@ final class PgpoolReconciler implements PoolReconciler {
         Target target = plan.target();
         try {
             List<PgpoolBackend> backends = access.pgpool().backends();
-            PgpoolAction action = plan.nextCommand(backends);
+            boolean onlyThePrimary = access.pgpool().usesOnlyThePrimary();
+            PgpoolAction action = plan.nextCommand(backends, onlyThePrimary);
             if (action instanceof PgpoolAction.Refuse refuse) {
                 return refuse.reason();
             }
@@ -262,7 +279,9 @@ final class PgpoolReconciler implements PoolReconciler {
             if (next.times() > 1 && access.pgpool().writesTo(target)) {
                 return "pgpool reports that its primary is " + target.node();
             }
-            recordManualDetaches(backends, target);
+            if (!onlyThePrimary) {
+                recordManualDetaches(backends, target);
+            }
             order = next;
             perform(action);
             return null;
@@ -290,6 +309,9 @@ final class PgpoolReconciler implements PoolReconciler {
         switch (action) {
             case PgpoolAction.Attach attach -> access.pgpool().attach(attach.backend());
             case PgpoolAction.SetPrimary lead -> access.pgpool().setPrimary(lead.backend());
+            case PgpoolAction.Detach detach -> access.pgpool().detach(detach.backend());
+            case PgpoolAction.Replace replace ->
+                    access.pgpool().replace(replace.detach(), replace.attach());
             case PgpoolAction.Refuse refuse -> throw new IllegalStateException(refuse.reason());
         }
     }

@@ -26,7 +26,7 @@ class PgpoolPlanTest {
     @Test
     void shouldRouteToTheNodeByItsNumber() {
         // When
-        PgpoolAction action = PLAN.nextCommand(backends(true, true, true));
+        PgpoolAction action = PLAN.nextCommand(backends(true, true, true), false);
 
         // Then
         assertThat(action).isEqualTo(new PgpoolAction.SetPrimary(2));
@@ -36,16 +36,23 @@ class PgpoolPlanTest {
     @Test
     void shouldAttachANodeBeforeRoutingToIt() {
         // When
-        PgpoolAction action = PLAN.nextCommand(backends(true, false, true));
+        PgpoolAction action = PLAN.nextCommand(backends(true, false, true), false);
 
         // Then
         assertThat(action).isEqualTo(new PgpoolAction.Attach(2));
     }
 
+    /** Attaching the new primary first would make pgpool wait for the old primary's host. */
+    @Test
+    void shouldReplaceTheOldPrimaryIfStandbysStayDetached() {
+        assertThat(PLAN.nextCommand(backends(true, false, false), true))
+                .isEqualTo(new PgpoolAction.Replace(List.of(1), 2));
+    }
+
     @Test
     void shouldReportWhichBackendIsMissing() {
         // When
-        PgpoolAction action = PLAN.nextCommand(List.of(new PgpoolBackend(0, "pg1", true)));
+        PgpoolAction action = PLAN.nextCommand(List.of(new PgpoolBackend(0, "pg1", true)), false);
 
         // Then
         assertThat(action).asString().contains("no backend pg2.example:5432 (pg2); add it");
@@ -68,7 +75,7 @@ class PgpoolPlanTest {
                 List.of(new PgpoolBackend(1, "pg2", false), new PgpoolBackend(3, "pg2", true));
 
         // Then
-        assertThat(PLAN.nextCommand(twice)).isEqualTo(new PgpoolAction.SetPrimary(3));
+        assertThat(PLAN.nextCommand(twice, false)).isEqualTo(new PgpoolAction.SetPrimary(3));
         assertThat(PLAN.backendsToAttach(twice, Set.of("pg2"))).isEmpty();
     }
 

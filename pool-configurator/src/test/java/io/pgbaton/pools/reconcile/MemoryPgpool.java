@@ -34,6 +34,7 @@ final class MemoryPgpool implements Pgpool {
     private boolean balanced;
     private boolean follows;
     private boolean foreign;
+    private boolean onlyThePrimary;
 
     /** Promotes another node without pgpool noticing. */
     synchronized void promote(int node) {
@@ -72,6 +73,12 @@ final class MemoryPgpool implements Pgpool {
         byPerson.add(node);
     }
 
+    @Override
+    public synchronized void replace(List<Integer> detach, int attach) {
+        detach.forEach(this::detach);
+        attach(attach);
+    }
+
     /** Makes pgpool's health checks of a node fail from now on. */
     synchronized void reject(int node) {
         rejected.add(node);
@@ -105,6 +112,16 @@ final class MemoryPgpool implements Pgpool {
     public synchronized boolean isWatchdogStandby() throws ConsoleFailure {
         listen();
         return follows;
+    }
+
+    /** Sets {@code load_balance_mode = off}. */
+    synchronized void disableLoadBalancing() {
+        onlyThePrimary = true;
+    }
+
+    @Override
+    public synchronized boolean usesOnlyThePrimary() {
+        return onlyThePrimary;
     }
 
     synchronized List<String> orders() {

@@ -44,9 +44,13 @@ class PgpoolStatesProperties {
             @ForAll("nodes") Set<Integer> dead,
             @ForAll @IntRange(max = 3) int leading,
             @ForAll boolean closed,
-            @ForAll boolean knew) {
+            @ForAll boolean knew,
+            @ForAll boolean balances) {
         // Given
         MemoryPgpool pgpool = new MemoryPgpool();
+        if (!balances) {
+            pgpool.disableLoadBalancing();
+        }
         PgpoolReconciler reconciler = reconciler(pgpool);
         if (knew) {
             reconciler.run(sealed(1, "pg1", 1), false, false, Epoch.NONE, () -> false);
@@ -70,7 +74,11 @@ class PgpoolStatesProperties {
                 .isEqualTo(
                         closed ? PoolReconciler.Outcome.REFUSED : PoolReconciler.Outcome.SETTLED);
         assertThat(pgpool.leadsToThePrimary()).isTrue();
-        assertThat(pgpool.used()).containsAll(alive);
+        if (balances) {
+            assertThat(pgpool.used()).containsAll(alive);
+        } else {
+            assertThat(pgpool.used()).containsExactly(2);
+        }
         assertThat(pgpool.orders()).hasSizeLessThanOrEqualTo(4).doesNotHaveDuplicates();
     }
 

@@ -11,8 +11,10 @@ import io.pgbaton.cluster.spec.Hosts;
  * @param application the {@code backend_application_name} from pgpool.conf, or empty if it is not
  *     set
  * @param attached whether pgpool uses the backend
+ * @param optional whether the backend is meant to be detached while it is a standby
  */
-public record Backend(int id, String host, int port, String application, boolean attached) {
+public record Backend(
+        int id, String host, int port, String application, boolean attached, boolean optional) {
 
     /** Returns {@code host:port}, as written in pgpool.conf. */
     public String endpoint() {

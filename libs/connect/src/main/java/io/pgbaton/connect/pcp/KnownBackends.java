@@ -73,7 +73,7 @@ public record KnownBackends(
         }
         for (Backend backend : backends) {
             Optional<Node> node = node(backend);
-            if (node.isPresent() && !backend.attached()) {
+            if (node.isPresent() && !backend.attached() && !backend.optional()) {
                 remarks.add("pgpool has detached " + node.get().name());
             } else if (node.isEmpty()) {
                 remarks.add(

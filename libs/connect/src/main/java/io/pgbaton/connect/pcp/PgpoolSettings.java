@@ -38,6 +38,17 @@ public record PgpoolSettings(Map<String, String> values) {
     }
 
     /**
+     * Returns whether only the primary should be attached. pgpool connects each session to all
+     * attached backends, so a standby that gets no queries can only make sessions fail. A pgpool
+     * that attaches backends by itself, or shares them with a watchdog, keeps its standbys.
+     */
+    public boolean usesOnlyThePrimary() {
+        return value("load_balance_mode").equals("0")
+                && !value("auto_failback").equals("1")
+                && !watchdog();
+    }
+
+    /**
      * Returns whether pgpool detaches backends for reasons other than a failure of its own health
      * check. With a watchdog, failed checks of the other members are enough.
      */
@@ -101,7 +112,8 @@ public record PgpoolSettings(Map<String, String> values) {
                 value("backend_hostname" + id),
                 port.matches("\\d{1,5}") ? Integer.parseInt(port) : 0,
                 value("backend_application_name" + id),
-                status.equals("up") || status.equals("waiting"));
+                status.equals("up") || status.equals("waiting"),
+                usesOnlyThePrimary());
     }
 
     private String value(String name) {

@@ -44,7 +44,7 @@ class KnownBackendsTest {
     void shouldRecognizeANodeByWhateverNamePgpoolUses(
             String host, int port, String application, String node) {
         // When
-        KnownBackends known = known(new Backend(4, host, port, application, true));
+        KnownBackends known = known(new Backend(4, host, port, application, true, false));
 
         // Then
         assertThat(known.node(known.backends().getFirst()).map(Node::name))
@@ -77,6 +77,19 @@ class KnownBackendsTest {
                                 assertThat(stranger).contains("3 (10.0.0.9:5432) is not a node"));
     }
 
+    @Test
+    void shouldReportADetachedBackendUnlessItIsOptional() {
+        // When
+        KnownBackends known =
+                known(
+                        backend(1, "10.0.0.1"),
+                        new Backend(2, "10.0.0.2", 5432, "", false, false),
+                        new Backend(3, "10.0.0.3", 5432, "", false, true));
+
+        // Then
+        assertThat(known.problems()).containsExactly("pgpool has detached pg2");
+    }
+
     private static KnownBackends known(Backend... backends) {
         return new KnownBackends(
                 NODES,
@@ -86,7 +99,7 @@ class KnownBackendsTest {
     }
 
     private static Backend backend(int id, String host) {
-        return new Backend(id, host, 5432, "", true);
+        return new Backend(id, host, 5432, "", true, false);
     }
 
     private static Node node(String name, String host) {

@@ -32,8 +32,8 @@ class PgpoolSettingsTest {
         // Then
         assertThat(settings.backends())
                 .containsExactly(
-                        new Backend(0, "10.0.0.1", 5432, "", true),
-                        new Backend(1, "10.0.0.2", 5433, "", false));
+                        new Backend(0, "10.0.0.1", 5432, "", true, false),
+                        new Backend(1, "10.0.0.2", 5433, "", false, false));
         assertThat(settings.unmanageableReason()).isEmpty();
         assertThat(settings.advice()).isEmpty();
     }
@@ -55,9 +55,9 @@ class PgpoolSettingsTest {
         // Then
         assertThat(settings.backends())
                 .containsExactly(
-                        new Backend(1, "10.0.0.1", 5432, "pg1", false),
-                        new Backend(3, "10.0.0.3", 5432, "pg3", false),
-                        new Backend(10, "10.0.0.10", 5432, "pg10", false));
+                        new Backend(1, "10.0.0.1", 5432, "pg1", false, false),
+                        new Backend(3, "10.0.0.3", 5432, "pg3", false, false),
+                        new Backend(10, "10.0.0.10", 5432, "pg10", false, false));
     }
 
     @ParameterizedTest
@@ -102,6 +102,25 @@ class PgpoolSettingsTest {
         assertThat(with("use_watchdog", "1").detachesWithoutHealthCheck()).isTrue();
         assertThat(with("use_watchdog", "0").watchdog()).isFalse();
         assertThat(with("use_watchdog", "0").detachesWithoutHealthCheck()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0, true", "1, 0, 0, false", "0, 1, 0, false", "0, 0, 1, false"})
+    void shouldUseOnlyThePrimaryIfNothingNeedsTheStandbys(
+            String balance, String failback, String watchdog, boolean expected) {
+        // When
+        PgpoolSettings settings =
+                new PgpoolSettings(
+                        Map.of(
+                                "load_balance_mode",
+                                balance,
+                                "auto_failback",
+                                failback,
+                                "use_watchdog",
+                                watchdog));
+
+        // Then
+        assertThat(settings.usesOnlyThePrimary()).isEqualTo(expected);
     }
 
     private static PgpoolSettings with(String name, String value) {

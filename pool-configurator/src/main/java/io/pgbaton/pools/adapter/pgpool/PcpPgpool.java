@@ -46,6 +46,7 @@ public final class PcpPgpool implements Pgpool {
     private final Set<String> advised = new HashSet<>();
     private boolean rash;
     private boolean watchdog;
+    private boolean onlyThePrimary;
 
     /**
      * Creates a client without connecting.
@@ -95,6 +96,7 @@ public final class PcpPgpool implements Pgpool {
         }
         rash = settings.detachesWithoutHealthCheck();
         watchdog = settings.watchdog();
+        onlyThePrimary = settings.usesOnlyThePrimary();
         return known(settings);
     }
 
@@ -141,6 +143,11 @@ public final class PcpPgpool implements Pgpool {
     }
 
     @Override
+    public boolean usesOnlyThePrimary() {
+        return onlyThePrimary;
+    }
+
+    @Override
     public void attach(int backend) throws ConsoleFailure {
         ask(
                 talk -> {
@@ -155,6 +162,22 @@ public final class PcpPgpool implements Pgpool {
                 talk -> {
                     talk.detach(backend);
                     return backend;
+                });
+    }
+
+    /**
+     * Uses one PCP session. pgpool pauses for a second once its queue of commands is empty, which
+     * it would be by the time that a second session has logged in.
+     */
+    @Override
+    public void replace(List<Integer> detach, int attach) throws ConsoleFailure {
+        ask(
+                talk -> {
+                    for (int backend : detach) {
+                        talk.detach(backend);
+                    }
+                    talk.attach(attach);
+                    return attach;
                 });
     }
 
