@@ -100,11 +100,15 @@ public record DeciderContext(
     public RecoveryContext recovery(
             ClusterSpec spec, StepGuard guard, NodeDialer warm, AlertBoard alerts) {
         EventSink routed = new AlertRouter(alerts, events, clock);
-        NodeRestart restart =
-                pods == null || spec.restart() != null
-                        ? NodeRestart.usingCommand(spec.restart())
-                        : pods;
-        return new RecoveryContext(spec, warm, guard, timing, routed, clock, restart, this::route);
+        return new RecoveryContext(
+                spec, warm, guard, timing, routed, clock, restartOf(spec), this::route);
+    }
+
+    /** Returns the way to restart the nodes of a cluster file. */
+    public NodeRestart restartOf(ClusterSpec spec) {
+        return pods == null || spec.restart() != null
+                ? NodeRestart.usingCommand(spec.restart())
+                : pods;
     }
 
     private @Nullable String route(String source, String target) {

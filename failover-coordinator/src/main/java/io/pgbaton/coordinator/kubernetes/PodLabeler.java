@@ -1,9 +1,11 @@
 package io.pgbaton.coordinator.kubernetes;
 
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.coordinator.context.Alert;
@@ -41,6 +43,7 @@ public final class PodLabeler implements AutoCloseable {
     private static final Duration WHILE_IDLE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final String ALERT = "doors-not-kept";
+    private static final Labels NONE = new Labels(null, false);
 
     private final DeciderContext decider;
     private final NodePods pods;
@@ -50,6 +53,8 @@ public final class PodLabeler implements AutoCloseable {
     private final PoolEndpoints pools;
     private final SharedHosts sharedHosts = new SharedHosts();
     private final Thread thread;
+    private String inactiveFile = "";
+    private List<ClusterSpec.Node> inactiveNodes = List.of();
     private volatile boolean closed;
 
     /** Starts the thread that updates the labels. */
@@ -98,6 +103,11 @@ public final class PodLabeler implements AutoCloseable {
         Journal journal = value(view.journal());
         boolean moving = journal != null && journal.blocksClients(topology);
         String trouble = null;
+        try {
+            unlabelInactiveSide(value(view.majorUpgrade()));
+        } catch (IOException e) {
+            trouble = reason(e);
+        }
         for (NodeLine node : NodeLines.of(seen(), spec, topology, journal, now())) {
             try {
                 label(node, moving);
@@ -112,6 +122,25 @@ public final class PodLabeler implements AutoCloseable {
             trouble = reason(e);
         }
         tell(trouble);
+    }
+
+    /**
+     * After a switch between the sides of a major upgrade, no Service may route to the previous
+     * one.
+     */
+    private void unlabelInactiveSide(@Nullable MajorUpgrade upgrade) throws IOException {
+        if (upgrade == null || upgrade.hasEnded()) {
+            return;
+        }
+        if (!upgrade.file().equals(inactiveFile)) {
+            inactiveNodes = ClusterSpecReader.readStored(upgrade.file()).nodes();
+            inactiveFile = upgrade.file();
+        }
+        for (ClusterSpec.Node node : inactiveNodes) {
+            if (!pods.labels(node.name()).orElse(NONE).equals(NONE)) {
+                pods.setLabels(node.name(), NONE);
+            }
+        }
     }
 
     private void warnOfSharedHosts(ClusterSpec spec) throws IOException {

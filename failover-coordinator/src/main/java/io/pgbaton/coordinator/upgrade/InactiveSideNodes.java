@@ -38,6 +38,9 @@ final class InactiveSideNodes {
      */
     private static final Duration TOLD = Duration.ofSeconds(10);
 
+    /** How long a new pod may take to make its first report, which includes pulling its image. */
+    private static final Duration POD_START = Duration.ofMinutes(5);
+
     private final Timers since;
     private final Function<ClusterSpec, NodeRestart> restarts;
     private final Executor beside;
@@ -65,6 +68,9 @@ final class InactiveSideNodes {
     String restartAndDescribePending(
             MajorUpgrade order, ClusterSpec other, Map<String, UpgradeProgress> told, Step step) {
         List<String> waits = new ArrayList<>();
+        boolean pods = restarts.apply(other).replacesPod();
+        // A new pod does its part by itself, and Kubernetes restarts one that has failed.
+        boolean awaited = pods && step == Step.READY;
         for (ClusterSpec.Node node : other.nodes()) {
             UpgradeProgress its = told.get(node.name());
             if (its != null && its.step() == step
@@ -73,8 +79,8 @@ final class InactiveSideNodes {
             }
             boolean turned = needsRestart(its, step);
             Duration silent = since.track(node.name(), its == null ? order.id() : its.at());
-            if (turned || silent.compareTo(SILENT) > 0) {
-                restart(other, node, order);
+            if (!awaited && (turned || (!pods && silent.compareTo(SILENT) > 0))) {
+                restart(other, node, order, pods ? POD_START : SILENT);
             }
             String trouble = troubles.get(turn(order, node));
             waits.add(
@@ -82,7 +88,9 @@ final class InactiveSideNodes {
                             + (its != null && !turned
                                     ? " " + its.doing()
                                     : trouble == null
-                                            ? " is waiting to be restarted"
+                                            ? (awaited
+                                                    ? " has not started yet"
+                                                    : " is waiting to be restarted")
                                             : " cannot be restarted: " + trouble));
         }
         return String.join("; ", waits);
@@ -131,9 +139,10 @@ final class InactiveSideNodes {
         return its == null || step == Step.REMOVED && its.step() == Step.READY;
     }
 
-    private void restart(ClusterSpec other, ClusterSpec.Node node, MajorUpgrade order) {
+    private void restart(
+            ClusterSpec other, ClusterSpec.Node node, MajorUpgrade order, Duration interval) {
         Turn turn = turn(order, node);
-        if (!since.claimIfDue(turn, SILENT)) {
+        if (!since.claimIfDue(turn, interval)) {
             return;
         }
         beside.execute(

@@ -16,7 +16,6 @@ import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
-import io.pgbaton.coordinator.recovery.NodeRestart;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
@@ -139,7 +138,7 @@ public final class MajorUpgrades {
         this.nodes =
                 new InactiveSideNodes(
                         since,
-                        side -> NodeRestart.usingCommand(side.restart()),
+                        decider::restartOf,
                         task -> Thread.ofVirtual().name("upgrade-restart").start(task));
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;
@@ -15,15 +16,31 @@ import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PodLabelerTest {
 
     private static final NodePods.Labels NONE = new NodePods.Labels(null, false);
+
+    private static final String NEW_SIDE =
+            """
+            apiVersion: pgbaton.io/v1
+            kind: Cluster
+            metadata: { name: orders }
+            spec:
+              engine: streaming
+              nodes: [{ name: pg1-18, host: 10.0.0.1 }, { name: pg2-18, host: 10.0.0.2 }]
+              credentials:
+                control: { user: pgbaton, passwordFile: /control }
+                monitor: { user: pgbaton_monitor, passwordFile: /monitor }
+                replication: { user: pgbaton_repl, passFile: /pgpass }
+            """;
 
     private final DeciderFixture fixture = new DeciderFixture("");
 
@@ -38,14 +55,32 @@ class PodLabelerTest {
         AlertBoard alerts = new AlertBoard(fixture.store, "orders", null, event -> {});
 
         // When
-        try (PodLabeler doors = new PodLabeler(decider(pods), pods, alerts)) {
+        try (PodLabeler doors = new PodLabeler(decider(pods, null), pods, alerts)) {
 
             // Then
             await().until(() -> "primary".equals(pods.labels("pg1").orElseThrow().role()));
         }
     }
 
-    private DeciderContext decider(NodePods pods) {
+    @Test
+    void shouldUnlabelTheInactiveSideOfAnUpgrade() {
+        // Given: this pod was the primary before a switchback
+        Pods pods = new Pods();
+        pods.labels.put("pg1-18", new NodePods.Labels("primary", true));
+        AlertBoard alerts = new AlertBoard(fixture.store, "orders", null, event -> {});
+        MajorUpgrade upgrade =
+                MajorUpgrade.request("id", "ann", Instant.EPOCH, 17, 18, NEW_SIDE, "pg1-18", "pg1");
+
+        // When
+        try (PodLabeler _ = new PodLabeler(decider(pods, upgrade), pods, alerts)) {
+
+            // Then
+            await().until(() -> pods.labels("pg1-18").orElseThrow().equals(NONE));
+            await().until(() -> "primary".equals(pods.labels("pg1").orElseThrow().role()));
+        }
+    }
+
+    private DeciderContext decider(NodePods pods, @Nullable MajorUpgrade upgrade) {
         ClusterView view =
                 new ClusterView(
                         "orders",
@@ -62,7 +97,7 @@ class PodLabelerTest {
                         null,
                         null,
                         null,
-                        null,
+                        upgrade == null ? null : new Versioned<>(upgrade, 1, 1),
                         null,
                         null);
         return new DeciderContext(

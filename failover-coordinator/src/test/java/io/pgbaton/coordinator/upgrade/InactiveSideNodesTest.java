@@ -27,6 +27,7 @@ class InactiveSideNodesTest {
     private final List<String> restarted = new ArrayList<>();
     private Optional<String> trouble = Optional.empty();
     private long nanos;
+    private boolean pods;
     private final InactiveSideNodes nodes =
             new InactiveSideNodes(new Timers(() -> nanos), _ -> restart(), Runnable::run);
 
@@ -105,8 +106,33 @@ class InactiveSideNodesTest {
         assertThat(restarted).hasSize(2);
     }
 
+    @Test
+    void shouldLeaveANewPodAloneAndGiveAReplacedOneTimeToStart() {
+        // Given
+        pods = true;
+        MajorUpgrade cancelled = order().withState(State.REMOVING, null);
+
+        // When
+        String building =
+                nodes.restartAndDescribePending(order(), SIDE, only(Step.READY), Step.READY);
+        List<String> whileBuilding = List.copyOf(restarted);
+        nodes.restartAndDescribePending(cancelled, SIDE, told(Step.READY), Step.REMOVED);
+        nanos += Duration.ofMinutes(2).toNanos();
+        nodes.restartAndDescribePending(cancelled, SIDE, told(Step.READY), Step.REMOVED);
+
+        // Then
+        assertThat(building).isEqualTo("pg1-18 has not started yet");
+        assertThat(whileBuilding).isEmpty();
+        assertThat(restarted).containsExactly("pg1-18");
+    }
+
     private NodeRestart restart() {
         return new NodeRestart() {
+            @Override
+            public boolean replacesPod() {
+                return pods;
+            }
+
             @Override
             public Optional<String> unavailableReason() {
                 return Optional.empty();
