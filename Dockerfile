@@ -36,8 +36,19 @@ RUN install-packages pgpool2
 FROM common AS java
 RUN install-packages openjdk-25-jre-headless && rm -f /usr/lib/jvm/*/lib/server/classes_*.jsa
 
+# With POSTGRES_SOURCE=pgdg, PostgreSQL, pgBackRest and later extensions come from apt.postgresql.org.
 FROM java AS postgresql
-RUN install-packages postgresql-17 pgbackrest
+ARG POSTGRES_SOURCE=debian
+RUN if [ "$POSTGRES_SOURCE" = pgdg ]; then \
+        echo 'deb [signed-by=/usr/share/postgresql-common/pgdg/apt.postgresql.org.asc] https://apt.postgresql.org/pub/repos/apt trixie-pgdg main' \
+            >/etc/apt/sources.list.d/pgdg.list; \
+    fi \
+    && install-packages postgresql-17 pgbackrest
+
+# Debian has only version 17. One image has all versions, because a major upgrade needs the programs of two.
+FROM postgresql AS node-packages
+ARG POSTGRES_VERSIONS=17
+RUN install-packages prometheus-postgres-exporter $(printf 'postgresql-%s ' $POSTGRES_VERSIONS)
 
 # Precompile Python's bytecode in a form that does not depend on modification times. A pod cannot write it, and without it each start of
 # PostgreSQL by Patroni takes seconds.
@@ -80,7 +91,7 @@ RUN /build/build.sh /
 
 FROM ${ETCD} AS etcd-programs
 
-FROM postgresql AS node
+FROM node-packages AS node
 COPY --chmod=755 share/pgbaton-archive /usr/local/bin/
 COPY --from=command-build /opt /opt
 COPY --chmod=644 share/grants.sql share/grants-backup.sql /opt/pgbaton/

@@ -3,7 +3,7 @@
 
 # dist [--jars] [--tag TAG]
 dist() {
-    local jars='' version
+    local jars='' pgdg='' version
     # shellcheck source=built.sh
     . "$here/release/built.sh"
     version=$(project_version)
@@ -14,6 +14,7 @@ dist() {
             [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is not a release version." \
                 "Run release/set-version.sh ${version%-SNAPSHOT}, commit, and tag that commit."
             [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "The tag must be v$version."
+            pgdg=--pgdg
             shift
             ;;
         *) die "dist $1: unknown option." "usage: ./pgbaton dist [--jars] [--tag vVERSION]" ;;
@@ -30,7 +31,7 @@ dist() {
     native_sources
     [[ -n $jars ]] || native_executables
     ./pgbaton packages
-    ./pgbaton images
+    ./pgbaton images ${pgdg:+"$pgdg"}
     gather "$jars"
 }
 

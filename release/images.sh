@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# images.sh CHECKOUT TAG ETCD [--with-test-images]: builds and tests the Dockerfile's images with buildah, and writes one archive for `docker
+# images.sh CHECKOUT TAG ETCD [--pgdg | --with-test-images]: builds and tests the Dockerfile's images with buildah, and writes one archive for `docker
 # load`, `ctr images import` or `skopeo copy`. ETCD is the directory with etcd's programs. Runs in the toolbox, and needs no registry.
 set -euo pipefail
 shopt -s inherit_errexit
-here=$1 version=$2 etcd=$3 with_test_images=${4-}
+here=$1 version=$2 etcd=$3 option=${4-}
 cd -- "$here"
 umask 022
 
@@ -16,6 +16,7 @@ store=/var/cache/pgbaton/images
 layout=$store/layout
 export BUILDAH_ISOLATION=chroot CONTAINERS_STORAGE_CONF=$work/storage.conf TMPDIR=$store/tmp
 declare -A ids
+all_versions='--build-arg=POSTGRES_VERSIONS=15 16 17 18'
 
 say() { printf 'pgbaton: images: %s\n' "$*" >&2; }
 
@@ -123,12 +124,13 @@ prune_store() {
 }
 
 build_images() {
-    local base stage name tag options
+    local base stage name tag
     base=localhost/debian:$(declare -f make_base | sha256sum | cut -c1-12)
     has_image "$base" || make_base "$base"
     has_image "localhost/${etcd##*/}" || import_image "localhost/${etcd##*/}" "$etcd"
     ignored_files >"$work/ignored"
     options=(--ignorefile="$work/ignored" --build-arg="BASE=$base" --build-arg="ETCD=localhost/${etcd##*/}")
+    [[ $option != --pgdg ]] || options+=(--build-arg=POSTGRES_SOURCE=pgdg "$all_versions")
     say "installing the packages (a few minutes, unless they are cached)"
     for stage in $(sed -nE 's/^FROM .* AS (.*-packages)$/\1/p' Dockerfile); do
         logged "${build[@]}" "${options[@]}" --target="$stage" .
@@ -153,11 +155,42 @@ derive_image() {
     finish_image "$1" "${1#*:}"
 }
 
+# package_lab_versions DIRECTORY: writes an apt repository with the toolbox's other versions of PostgreSQL, which stands in for PGDG's.
+package_lab_versions() {
+    local major root
+    mkdir -p "$1/sources"
+    for major in 15 16 18; do
+        root=$TMPDIR/postgresql-$major
+        mkdir -p "$root"/{DEBIAN,usr/lib/postgresql}
+        tar --create --directory=/usr/lib/postgresql --exclude={include,conda-meta,share/{doc,man,terminfo},'*.a'} $major |
+            tar --extract --directory="$root/usr/lib/postgresql"
+        printf 'Package: postgresql-%s\nVersion: 0\nArchitecture: all\nMaintainer: pgbaton\nDescription: for tests\n' $major >"$root/DEBIAN/control"
+        logged dpkg-deb -Znone --root-owner-group --build "$root" "$1/$major.deb"
+        printf '%s\nFilename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' "$(<"$root/DEBIAN/control")" $major \
+            "$(stat --format=%s "$1/$major.deb")" "$(sha256sum <"$1/$major.deb" | cut -d' ' -f1)" >>"$1/Packages"
+    done
+    echo 'deb [trusted=yes] file:/mnt ./' >"$1/sources/lab.list"
+}
+
+# Builds the image postgres with all versions. These builds lack JIT and do not match Debian's extensions, so they are never published.
+build_versions_image() {
+    local packages=$TMPDIR/packages
+    package_lab_versions $packages
+    logged "${build[@]}" "${options[@]}" "$all_versions" --volume=$packages:/mnt --volume=$packages/sources:/etc/apt/sources.list.d --target=node-packages .
+    logged offline "${build[@]}" "${options[@]}" "$all_versions" --target=postgres .
+    ids[postgres]=$(built_image)
+    # Their psql would look for the socket in /tmp. The option --env would change every stage, and so miss the cache.
+    mkdir "$work/versions"
+    printf '%s\n' 'ARG IMAGE' "FROM \${IMAGE}" 'ENV PGHOST=/run/postgresql' >"$work/versions/Dockerfile"
+    derive_image postgres:versions "$work/versions"
+}
+
 build_test_images() {
     cp -r k8s/examples/extended-image "$work/"
     [[ ! -e $out/wal-g ]] || mv "$out/wal-g" "$work/extended-image/"
     derive_image postgres:extended "$work/extended-image"
     derive_image etcd:debian lab/kubernetes/debian-etcd
+    build_versions_image
     write_archive test-images.tar
 }
 
@@ -179,6 +212,6 @@ build=(buildah build "${limits[@]}" --layers --timestamp=0 --identity-label=fals
 open_store
 build_images
 write_lab_overlay
-[[ -z $with_test_images ]] || build_test_images
+[[ $option != --with-test-images ]] || build_test_images
 prune_store
 rm -rf --one-file-system "$work" $TMPDIR
