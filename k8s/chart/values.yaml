@@ -34,7 +34,8 @@ coordinator:
   env: {}
   resources:
     requests: { cpu: 100m, memory: 192Mi }
-    limits: { memory: 384Mi }
+    # The limit also covers the commands of a major upgrade, which administrators run in this pod.
+    limits: { memory: 768Mi }
 
 monitor:
   env: {}

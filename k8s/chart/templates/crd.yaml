@@ -21,6 +21,7 @@ spec:
         - { name: Failover, type: string, jsonPath: .status.failover }
         - { name: Backup, type: string, jsonPath: .status.lastBackup }
         - { name: Status, type: string, jsonPath: .status.summary }
+        - { name: Postgres, type: integer, jsonPath: .status.postgres, priority: 1 }
         - { name: Cluster, type: string, jsonPath: .status.clusterName, priority: 1 }
         - { name: Age, type: date, jsonPath: .metadata.creationTimestamp }
       schema:
@@ -41,11 +42,12 @@ spec:
               required: [storage]
               x-kubernetes-validations:
                 - { rule: "!has(self.restore) || has(self.restore.secret) || has(self.backup)", message: restore.secret is required without spec.backup }
+                - { rule: "!has(self.restore) || !has(self.__import__)", message: restore and import exclude each other }
               properties:
                 postgres:
-                  description: The major version of PostgreSQL.
+                  description: The major version of PostgreSQL. Raising it starts an online upgrade, and setting it back before the switchover cancels that.
                   type: integer
-                  enum: [17]
+                  enum: [15, 16, 17, 18]
                   default: 17
                 imageTag:
                   description: The tag of the PostgreSQL image, for another minor version or your extensions. The default is the chart's tag.
@@ -131,6 +133,7 @@ spec:
                     required: [name]
                     properties:
                       name:
+                        description: The name of the database.
                         type: string
                         pattern: ^[a-z][a-z0-9_]*$
                         maxLength: 63
@@ -154,7 +157,7 @@ spec:
                     type: object
                     required: [name]
                     properties:
-                      name: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63 }
+                      name: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63, description: The name of the role. }
                       login: { type: boolean, default: true, description: Whether the role can log in. }
                       connectionLimit: { type: integer, minimum: -1, maximum: 262143, default: -1, description: The limit of connections to each node; -1 for none. }
                       memberOf:
@@ -164,12 +167,16 @@ spec:
                         maxItems: 50
                         items: { type: string, pattern: "^[a-z]([a-z0-9_]*[a-z0-9])?$", maxLength: 63 }
                       passwordSecret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: A Secret with the key password. By default a password is generated. }
+                      superuser: { type: boolean, default: false, description: "Whether the role is a superuser, which can run programs in the pods and break the failover guarantee. It cannot use the pools." }
+                      createdb: { type: boolean, description: "Whether the role can create databases. If this is not set, the attribute is left as it is." }
+                      createrole: { type: boolean, description: "Whether the role can create roles. On PostgreSQL 15 that amounts to a superuser. If this is not set, the attribute is left as it is." }
+                      replication: { type: boolean, description: "Whether the role can use replication slots. If this is not set, the attribute is left as it is." }
                 backup:
                   description: Scheduled backups and WAL archiving to S3. Adding or removing this section restarts the nodes.
                   type: object
                   required: [secret]
                   properties:
-                    secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the keys endpoint, bucket, access-key-id and secret-access-key, and optionally region, prefix and ca.crt." }
+                    secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the keys endpoint, bucket, and either access-key-id and secret-access-key, or key-type with the value web-id. region, prefix and ca.crt are optional." }
                     engine: { type: string, enum: [pgbackrest, wal-g], default: pgbackrest, description: The backup tool. WAL-G must be added to the image. }
                     schedule: { type: string, default: "0 2 * * *", description: The cron schedule of full backups. }
                     incremental: { type: string, description: The cron schedule of incremental backups with pgBackRest. }
@@ -186,6 +193,64 @@ spec:
                     secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: The Secret of its bucket; the default is backup.secret. }
                     engine: { type: string, enum: [pgbackrest, wal-g], description: "Its backup tool; the default is backup.engine, or else pgbackrest." }
                     time: { type: string, format: date-time, description: "The recovery target, such as 2026-11-22T02:57:00+01:00; the default is the end of the WAL archive." }
+                import:
+                  description: Creates the cluster from a database of another PostgreSQL server. Removing this section cancels an incomplete import.
+                  type: object
+                  required: [secret]
+                  properties:
+                    secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the source's host, dbname, username and password, and optionally port, sslmode and ca.crt." }
+                    publication: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]*$", maxLength: 63, description: "A publication of all of the source's tables. The cluster follows it until you set the annotation pgbaton.io/complete-import. By default, the import is a dump and restore." }
+                pgbouncer:
+                  description: The settings of each PgBouncer. They take effect without a restart.
+                  type: object
+                  default: {}
+                  properties:
+                    poolMode: { type: string, enum: [transaction, session], default: transaction, description: "The pool_mode. In session mode, a switchover disconnects the clients." }
+                    poolSize: { type: integer, minimum: 1, maximum: 10000, default: 20, description: The number of server connections for each pair of database and role (default_pool_size). }
+                    maxClientConnections: { type: integer, minimum: 20, maximum: 20000, default: 500, description: "The number of client connections (max_client_conn), including a few of pgbaton's own." }
+                    maxDatabaseConnections: { type: integer, minimum: 0, maximum: 10000, default: 0, description: The number of server connections for each database (max_db_connections); 0 for no limit. }
+                services:
+                  description: How the Services for clients are exposed.
+                  type: object
+                  default: {}
+                  properties:
+                    readWrite:
+                      description: The Service NAME-rw.
+                      type: object
+                      x-kubernetes-validations:
+                        - { rule: "self.type == 'LoadBalancer' || size(self.loadBalancerSourceRanges) == 0", message: loadBalancerSourceRanges needs the type LoadBalancer }
+                      properties:
+                        type: { type: string, enum: [ClusterIP, NodePort, LoadBalancer], default: ClusterIP, description: The type of the Service. }
+                        annotations: { type: object, default: {}, additionalProperties: { type: string }, description: The annotations of the Service. }
+                        loadBalancerSourceRanges: { type: array, default: [], items: { type: string }, description: The addresses that the load balancer admits. }
+                    readOnly:
+                      description: The Service NAME-ro.
+                      type: object
+                      x-kubernetes-validations:
+                        - { rule: "self.type == 'LoadBalancer' || size(self.loadBalancerSourceRanges) == 0", message: loadBalancerSourceRanges needs the type LoadBalancer }
+                      properties:
+                        type: { type: string, enum: [ClusterIP, NodePort, LoadBalancer], default: ClusterIP, description: The type of the Service. }
+                        annotations: { type: object, default: {}, additionalProperties: { type: string }, description: The annotations of the Service. }
+                        loadBalancerSourceRanges: { type: array, default: [], items: { type: string }, description: The addresses that the load balancer admits. }
+                    primary:
+                      description: The Service NAME-primary.
+                      type: object
+                      x-kubernetes-validations:
+                        - { rule: "self.type == 'LoadBalancer' || size(self.loadBalancerSourceRanges) == 0", message: loadBalancerSourceRanges needs the type LoadBalancer }
+                      properties:
+                        type: { type: string, enum: [ClusterIP, NodePort, LoadBalancer], default: ClusterIP, description: The type of the Service. }
+                        annotations: { type: object, default: {}, additionalProperties: { type: string }, description: The annotations of the Service. }
+                        loadBalancerSourceRanges: { type: array, default: [], items: { type: string }, description: The addresses that the load balancer admits. }
+                certificateNames:
+                  description: Further host names in the certificates of PgBouncer and PostgreSQL. Each needs at least three labels, no wildcard, and must be outside the Kubernetes cluster's domain.
+                  type: array
+                  default: []
+                  maxItems: 20
+                  items: { type: string, maxLength: 253 }
+                metrics:
+                  description: Whether each node runs the Prometheus exporter for PostgreSQL, on port 9187. A change restarts the nodes.
+                  type: boolean
+                  default: false
                 durability:
                   description: Synchronous replication, as in the cluster file.
                   type: object
@@ -232,18 +297,29 @@ spec:
                       value: { type: string }
                       effect: { type: string, enum: [NoSchedule, PreferNoSchedule, NoExecute] }
                       tolerationSeconds: { type: integer, format: int64 }
+                affinity:
+                  description: The affinity of the cluster's pods, as in a pod's spec.
+                  type: object
+                  default: {}
+                  x-kubernetes-preserve-unknown-fields: true
+                priorityClassName: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: The priority class of the cluster's pods. }
+                serviceAccountName: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "The service account of the cluster's pods, for a web identity. Its API token is not mounted." }
+                podLabels: { type: object, default: {}, additionalProperties: { type: string }, description: Further labels of the cluster's pods. }
+                podAnnotations: { type: object, default: {}, additionalProperties: { type: string }, description: Further annotations of the cluster's pods. }
             status:
               description: The observed state of the cluster.
               type: object
               properties:
-                observedGeneration: { type: integer, format: int64 }
+                observedGeneration: { type: integer, format: int64, description: The generation of the resource that this status describes. }
                 clusterName: { type: string, description: The cluster's name for the pgbaton command and the API. }
-                readyNodes: { type: string }
-                primary: { type: string }
+                postgres: { type: integer, description: The major version that serves clients. }
+                readyNodes: { type: string, description: "The number of ready nodes, and that of the wanted ones." }
+                primary: { type: string, description: The name of the primary. }
                 failover: { type: string, description: "Whether a standby would replace a failed primary: possible, limited (not if its host or zone fails), refused or unknown." }
                 lastBackup: { type: string, description: "When the last successful backup ended, or none or unknown." }
-                summary: { type: string }
+                summary: { type: string, description: "Healthy, or the reason of the most important condition." }
                 conditions:
+                  description: The conditions, in the format of Kubernetes' own objects.
                   type: array
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]

@@ -22,6 +22,22 @@ spec:
           secret: { name: pgbaton-services, key: ca.crt }
       relabelings:
         - { action: replace, targetLabel: job, replacement: pgbaton }
+---
+# The nodes of the BatonClusters with spec.metrics, in all namespaces.
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: pgbaton-postgres
+  namespace: {{ .Release.Namespace }}
+  labels: {{ toJson .Values.monitoring.labels }}
+spec:
+  namespaceSelector: { any: true }
+  selector:
+    matchLabels: { app.kubernetes.io/name: postgres, app.kubernetes.io/managed-by: pgbaton }
+  podMetricsEndpoints:
+    - port: metrics
+      relabelings:
+        - { action: replace, sourceLabels: [__meta_kubernetes_pod_label_pgbaton_io_cluster], targetLabel: cluster }
 {{- end }}
 {{- if .Values.monitoring.rules }}
 ---

@@ -14,6 +14,7 @@ rules:
   - { apiGroups: [pgbaton.io], resources: [batonclusters/status, batonclusters/finalizers], verbs: [get, patch, update] }
   - { apiGroups: [""], resources: [pods, nodes], verbs: [get, list, watch] }
   - { apiGroups: [""], resources: [persistentvolumes], verbs: [get] }
+  - { apiGroups: [scheduling.k8s.io], resources: [priorityclasses], verbs: [get] }
   - { apiGroups: [""], resources: [events], verbs: [create] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -31,15 +32,16 @@ metadata:
   name: pgbaton-operator
 rules:
   - { apiGroups: [""], resources: [secrets], verbs: [get, create, update, delete] }
-  - { apiGroups: [""], resources: [configmaps], verbs: [get, create, patch] }
+  - { apiGroups: [""], resources: [configmaps], verbs: [get, create, patch, delete] }
   - { apiGroups: [""], resources: [services], verbs: [get, list, create, patch, delete] }
+  - { apiGroups: [""], resources: [serviceaccounts], verbs: [get] }
   - { apiGroups: [""], resources: [pods], verbs: [patch, delete] }
   - { apiGroups: [""], resources: [pods/eviction], verbs: [create] }
   - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get, list, patch] }
-  - { apiGroups: [apps], resources: [statefulsets], verbs: [get, create, patch] }
+  - { apiGroups: [apps], resources: [statefulsets], verbs: [get, create, patch, delete] }
   - { apiGroups: [apps], resources: [deployments], verbs: [get, create, patch, delete] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [get, create, patch, delete] }
-  - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch] }
+  - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, create, patch, delete] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [get, create, patch] }
   - { apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [pgbaton-coordinator], verbs: [bind] }
 {{- /* The empty name stands for all namespaces. */}}

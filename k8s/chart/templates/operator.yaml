@@ -35,6 +35,9 @@ spec:
             - { name: PGBATON_NAMESPACES, value: {{ join "," . | quote }} }
             {{- end }}
             - { name: PGBATON_NETWORK_POLICIES, value: {{ (.Values.networkPolicies).enabled | default false | quote }} }
+            {{- with (.Values.networkPolicies).metricsFrom }}
+            - { name: PGBATON_METRICS_FROM, value: {{ toJson . | quote }} }
+            {{- end }}
             {{- with .Values.images.pullSecrets }}
             - { name: PGBATON_IMAGE_PULL_SECRETS, value: {{ join "," . | quote }} }
             {{- end }}

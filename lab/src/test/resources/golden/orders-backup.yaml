@@ -73,6 +73,8 @@ spec:
               apiVersion: v1
               fieldPath: metadata.uid
         - name: PGBATON_MONITORS
+        - name: PGBATON_POSTGRES
+          value: "17"
         image: pgbaton/postgres:test
         imagePullPolicy: Never
         lifecycle:
@@ -196,6 +198,9 @@ spec:
       terminationGracePeriodSeconds: 300
       topologySpreadConstraints:
       - labelSelector:
+          matchExpressions:
+          - key: pgbaton.io/side
+            operator: DoesNotExist
           matchLabels:
             app.kubernetes.io/name: postgres
             pgbaton.io/cluster: shop-orders-644f7b8c
@@ -204,6 +209,9 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
       - labelSelector:
+          matchExpressions:
+          - key: pgbaton.io/side
+            operator: DoesNotExist
           matchLabels:
             app.kubernetes.io/name: postgres
             pgbaton.io/cluster: shop-orders-644f7b8c
@@ -498,6 +506,9 @@ apiVersion: v1
 data:
   location: '...'
   pgbackrest.conf: '...'
+  wal-g-15.json: '...'
+  wal-g-16.json: '...'
+  wal-g-18.json: '...'
   wal-g.json: '...'
 kind: Secret
 metadata:

@@ -72,6 +72,8 @@ spec:
               apiVersion: v1
               fieldPath: metadata.uid
         - name: PGBATON_MONITORS
+        - name: PGBATON_POSTGRES
+          value: "17"
         image: pgbaton/postgres:test
         imagePullPolicy: Never
         lifecycle:
@@ -151,6 +153,9 @@ spec:
       terminationGracePeriodSeconds: 300
       topologySpreadConstraints:
       - labelSelector:
+          matchExpressions:
+          - key: pgbaton.io/side
+            operator: DoesNotExist
           matchLabels:
             app.kubernetes.io/name: postgres
             pgbaton.io/cluster: shop-orders-644f7b8c
@@ -159,6 +164,9 @@ spec:
         topologyKey: kubernetes.io/hostname
         whenUnsatisfiable: DoNotSchedule
       - labelSelector:
+          matchExpressions:
+          - key: pgbaton.io/side
+            operator: DoesNotExist
           matchLabels:
             app.kubernetes.io/name: postgres
             pgbaton.io/cluster: shop-orders-644f7b8c
@@ -791,6 +799,7 @@ data:
     tcp_keepcnt = 6
     server_reset_query = RESET ALL
     server_reset_query_always = 1
+    max_db_connections = 0
 kind: ConfigMap
 metadata:
   annotations: {}

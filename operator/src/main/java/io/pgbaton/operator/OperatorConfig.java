@@ -24,6 +24,10 @@ public interface OperatorConfig {
     @WithDefault("false")
     boolean networkPolicies();
 
+    /** Returns whom that policy admits to the metrics, as a JSON array of NetworkPolicyPeers. */
+    @WithDefault("[]")
+    String metricsFrom();
+
     /** The connection to etcd. */
     interface Etcd {
 

@@ -1,5 +1,6 @@
 package io.pgbaton.operator;
 
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.pgbaton.connect.etcd.EtcdStore;
@@ -69,7 +70,11 @@ public class OperatorService {
                         image.pullPolicy(),
                         image.pullSecrets().orElse(List.of()),
                         config.etcd().endpoints(),
-                        config.networkPolicies());
+                        config.networkPolicies(),
+                        List.of(
+                                client.getKubernetesSerialization()
+                                        .unmarshal(
+                                                config.metricsFrom(), NetworkPolicyPeer[].class)));
         this.objects = new KubernetesObjects(client);
         this.authority = new AuthorityKeeper(objects, installation);
         this.controller = controller;

@@ -5,6 +5,7 @@ import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.pod.PodReport;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,7 +24,7 @@ public final class PodReportCommand extends ClusterCommand {
             names = "--subject",
             required = true,
             paramLabel = "NAME",
-            description = "Report on this node, or on \"databases\".")
+            description = "Report on this node or task.")
     private String subject = "";
 
     @Option(
@@ -39,13 +40,19 @@ public final class PodReportCommand extends ClusterCommand {
             description = "Report that the change has failed with this error.")
     private String error = "";
 
+    @Option(
+            names = "--progress",
+            paramLabel = "TEXT",
+            description = "Report this state of a long task.")
+    private @Nullable String progress;
+
     public PodReportCommand(Pgbaton top) {
         super(top);
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        if (!new PodReport(version, error).store(store, cluster, subject)) {
+        if (!new PodReport(version, error, progress).store(store, cluster, subject)) {
             throw new CommandException(
                     "another pod has reported concurrently; run the command again");
         }

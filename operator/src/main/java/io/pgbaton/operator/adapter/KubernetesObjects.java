@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,7 +22,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -60,16 +63,25 @@ public record KubernetesObjects(KubernetesClient client) {
         return Optional.ofNullable(found);
     }
 
-    /**
-     * Applies an object, unless the same one was applied before. Applying it again would undo the
-     * coordinator's change to the selector of a Service.
-     */
+    /** Applies an object, unless the same one was applied before. */
     public void apply(HasMetadata wanted) {
+        apply(wanted, (_, _) -> {});
+    }
+
+    /**
+     * Applies an object that others change too.
+     *
+     * @param keep copies their changes from the existing object to the wanted one
+     */
+    public <T extends HasMetadata> void apply(T wanted, BiConsumer<T, T> keep) {
         String hash = Digest.ofJson(wanted);
-        if (findOwn(wanted)
-                .filter(found -> hash.equals(found.getMetadata().getAnnotations().get(APPLIED)))
+        Optional<T> found = findOwn(wanted);
+        if (found.filter(old -> hash.equals(old.getMetadata().getAnnotations().get(APPLIED)))
                 .isEmpty()) {
-            wanted.getMetadata().setAnnotations(Map.of(APPLIED, hash));
+            found.ifPresent(existing -> keep.accept(existing, wanted));
+            Map<String, String> annotations = new TreeMap<>(wanted.getMetadata().getAnnotations());
+            annotations.put(APPLIED, hash);
+            wanted.getMetadata().setAnnotations(annotations);
             client.resource(wanted).fieldManager("pgbaton").forceConflicts().serverSideApply();
         }
     }
@@ -158,6 +170,19 @@ public record KubernetesObjects(KubernetesClient client) {
                         .equals(unwanted.getMetadata().getOwnerReferences())) {
             client.resource(found).delete();
         }
+    }
+
+    /** Returns a StatefulSet if it exists and has these labels. */
+    public Optional<StatefulSet> statefulSet(
+            String namespace, String name, Map<String, String> labels) {
+        return Optional.ofNullable(
+                        client.apps().statefulSets().inNamespace(namespace).withName(name).get())
+                .filter(
+                        set ->
+                                set.getMetadata()
+                                        .getLabels()
+                                        .entrySet()
+                                        .containsAll(labels.entrySet()));
     }
 
     public List<Pod> pods(String namespace, Map<String, String> labels) {

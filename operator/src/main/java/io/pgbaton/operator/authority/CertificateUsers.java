@@ -4,11 +4,11 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.pgbaton.operator.adapter.KubernetesObjects;
+import io.pgbaton.operator.objects.Certificates;
 import io.pgbaton.operator.objects.Digest;
 import io.pgbaton.operator.objects.Installation;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.SecretData;
-import io.pgbaton.operator.objects.Secrets;
 import io.pgbaton.operator.pki.Authority;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.BatonClusterStatus;
@@ -49,9 +49,10 @@ record CertificateUsers(KubernetesObjects objects, Installation installation)
             return Stream.of(
                     "BatonCluster %s/%s to be accepted".formatted(names.namespace(), names.name()));
         }
-        return Secrets.certificates(names, resource.getSpec()).keySet().stream()
-                .filter(name -> isBehind(names, name, authority))
-                .map(name -> "Secret " + names.namespace() + "/" + name);
+        return new Certificates(names, resource.getSpec())
+                .bySecret().keySet().stream()
+                        .filter(name -> isBehind(names, name, authority))
+                        .map(name -> "Secret " + names.namespace() + "/" + name);
     }
 
     private static boolean runsWithARefusedEdit(BatonCluster resource) {

@@ -31,7 +31,10 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
      */
     static Declaration of(ControlPlane plane, Blueprint blueprint) {
         try {
-            ClusterFile file = ClusterFile.read(ClusterFileText.of(blueprint), "the resource");
+            ClusterFile file =
+                    ClusterFile.read(
+                            ClusterFileText.of(blueprint, blueprint.sides().active()),
+                            "the resource");
             UnsafeEdits.requireUsableParameters(file.spec(), blueprint.spec().resources().memory());
             return new Declaration(plane, blueprint, file);
         } catch (InvalidSpec e) {

@@ -8,19 +8,24 @@ import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.Bucket;
 import io.pgbaton.operator.objects.ConfigFiles;
 import io.pgbaton.operator.objects.Digest;
+import io.pgbaton.operator.objects.ImportFiles;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.objects.RepositoryFiles;
 import io.pgbaton.operator.objects.Secrets;
+import io.pgbaton.operator.objects.Sides;
 import io.pgbaton.operator.postgres.DatabaseScript;
+import io.pgbaton.operator.postgres.DeclaredRoles;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BackupSpec;
+import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.resource.ImportSpec;
+import io.pgbaton.operator.resource.NotAccepted;
 import io.pgbaton.operator.resource.RestoreSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +41,15 @@ final class MountedFiles {
      * @param version a hash of all files, which the primary reports once it has run the SQL script
      * @param location the URL of the backup repository; null without backups
      * @param hasData whether the files forbid creating a database
+     * @param sides the sides that the files are for
+     * @param importing whether the files ask for an import, or for its cancellation
      */
-    record Stored(String version, @Nullable String location, boolean hasData) {}
+    record Stored(
+            String version,
+            @Nullable String location,
+            boolean hasData,
+            Sides sides,
+            boolean importing) {}
 
     private final ControlPlane plane;
     private final Blueprint blueprint;
@@ -47,6 +59,7 @@ final class MountedFiles {
     private final Map<String, String> poolUsers;
     private final Map<String, String> repository;
     private final Map<String, String> source;
+    private final Map<String, String> tasks;
     private final String script;
     private final boolean hasData;
 
@@ -59,6 +72,8 @@ final class MountedFiles {
      * @param passwords the passwords of pgbaton's own roles
      * @param parameters the parameters of the cluster file
      * @param hasData whether the database has been created, so that nothing is restored
+     * @param upgrade the files for a major upgrade
+     * @param imported whether an import has ended
      * @throws NotAccepted if the resource or one of its Secrets is invalid
      */
     MountedFiles(
@@ -66,7 +81,9 @@ final class MountedFiles {
             Blueprint blueprint,
             Map<String, String> passwords,
             Map<String, String> parameters,
-            boolean hasData) {
+            boolean hasData,
+            Map<String, String> upgrade,
+            boolean imported) {
         this.passwords = passwords;
         this.hasData = hasData;
         this.plane = plane;
@@ -77,13 +94,25 @@ final class MountedFiles {
         logins =
                 new RolePasswords(plane.objects(), blueprint)
                         .read(Objects.requireNonNull(passwords.get(Roles.APPLICATION)));
+        tasks = new TreeMap<>(upgrade);
+        if (!imported) {
+            tasks.putAll(importFiles(logins));
+        }
         String salt = blueprint.resource().getMetadata().getUid();
         script =
                 DatabaseScript.ownPasswords(passwords, salt)
-                        + DatabaseScript.of(blueprint.spec(), logins, salt);
+                        + DatabaseScript.of(
+                                blueprint.spec(),
+                                logins,
+                                salt,
+                                tasks.containsKey(ImportFiles.REQUEST));
         poolUsers = new TreeMap<>(passwords);
         poolUsers.keySet().retainAll(List.of(Roles.MONITOR, Roles.POOL_ADMIN));
-        poolUsers.putAll(logins);
+        for (BatonClusterSpec.Role role : DeclaredRoles.of(blueprint.spec()).logins()) {
+            if (DeclaredRoles.isPooled(role)) {
+                poolUsers.put(role.name(), Objects.requireNonNull(logins.get(role.name())));
+            }
+        }
         repository =
                 backup == null
                         ? Map.of()
@@ -93,8 +122,8 @@ final class MountedFiles {
                 hasData
                         ? Map.of(
                                 "nodes",
-                                IntStream.range(0, blueprint.spec().nodes())
-                                        .mapToObj(number -> names.host(names.node(number)))
+                                blueprint.sides().active().nodes(blueprint.spec().nodes()).stream()
+                                        .map(names::host)
                                         .collect(Collectors.joining(",")))
                         : Map.of("parameters.sql", DatabaseScript.initialParameters(parameters));
         source =
@@ -109,9 +138,32 @@ final class MountedFiles {
                                                 () -> Objects.requireNonNull(backup).secret())));
     }
 
+    private Map<String, String> importFiles(Map<String, String> rolePasswords) {
+        ImportSpec wanted = blueprint.spec().importFrom();
+        return wanted == null
+                ? ImportFiles.cancellation(
+                        plane.objects()
+                                .secretValues(
+                                        blueprint.owned(blueprint.names().object(Secrets.SETUP))))
+                : ImportFiles.of(
+                        blueprint.resource(),
+                        wanted,
+                        plane.objects().userSecret(blueprint.names().namespace(), wanted.secret()),
+                        rolePasswords);
+    }
+
     private Bucket bucket(String secret) {
-        return new Bucket(
-                secret, plane.objects().userSecret(blueprint.names().namespace(), secret));
+        Bucket bucket =
+                new Bucket(
+                        secret, plane.objects().userSecret(blueprint.names().namespace(), secret));
+        if (bucket.usesWebIdentity() && blueprint.spec().serviceAccountName() == null) {
+            throw NotAccepted.invalid(
+                    "spec.serviceAccountName",
+                    "Secret "
+                            + secret
+                            + " has the key-type web-id; name the service account that has this identity");
+        }
+        return bucket;
     }
 
     /** Stores the files. The cluster file must be in etcd. */
@@ -128,7 +180,12 @@ final class MountedFiles {
                 (role, password) ->
                         put(
                                 Secrets.ofRole(blueprint, role),
-                                Secrets.connection(blueprint, role, password, authority)));
+                                Secrets.connection(
+                                        blueprint,
+                                        role,
+                                        poolUsers.containsKey(role),
+                                        password,
+                                        authority)));
         configuration.forEach(plane.objects()::apply);
         put(blueprint.owned(names.object(Secrets.MOUNTED_PASSWORDS)), passwords);
         put(blueprint.owned(names.object(Secrets.POOL_USERS)), Secrets.poolUsers(poolUsers));
@@ -145,13 +202,20 @@ final class MountedFiles {
                                 repository,
                                 source,
                                 firstStart,
+                                tasks,
                                 passwords,
                                 declared));
         Map<String, String> setup = new TreeMap<>(source);
         setup.putAll(firstStart);
+        setup.putAll(tasks);
         setup.put("databases.sql", "-- " + version + "\n" + script);
         put(blueprint.owned(names.object(Secrets.SETUP)), setup);
-        return new Stored(version, repository.get(RepositoryFiles.LOCATION), hasData);
+        return new Stored(
+                version,
+                repository.get(RepositoryFiles.LOCATION),
+                hasData,
+                blueprint.sides(),
+                tasks.containsKey(ImportFiles.REQUEST));
     }
 
     private void put(ObjectMeta secret, Map<String, String> values) {

@@ -1,37 +1,28 @@
 package io.pgbaton.operator.cluster;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Blueprint;
+import io.pgbaton.operator.objects.Certificates;
 import io.pgbaton.operator.objects.Names;
-import io.pgbaton.operator.objects.NodeSet;
-import io.pgbaton.operator.objects.Policies;
-import io.pgbaton.operator.objects.PoolSet;
-import io.pgbaton.operator.objects.Secrets;
-import io.pgbaton.operator.objects.Services;
 import io.pgbaton.operator.pki.Authority;
 import io.pgbaton.operator.postgres.Roles;
-import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.NotAccepted;
 import io.pgbaton.operator.status.Finding;
+import io.pgbaton.operator.status.ImportStatus;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Creates or updates the objects of one resource, and its cluster file. Every step can be repeated.
  */
-record Provisioning(ControlPlane plane, Blueprint blueprint) {
+record Provisioning(ControlPlane plane, BatonCluster resource) {
 
     /**
      * Applies the resource, and returns the condition Accepted.
@@ -45,7 +36,10 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
             return Finding.no(e.reason(), String.valueOf(e.getMessage()));
         } catch (KubernetesClientException e) {
             boolean rejected =
-                    e.getCode() == HttpURLConnection.HTTP_FORBIDDEN || e.getCode() == 422;
+                    e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+                            || e.getCode() == 422
+                            || KubernetesObjects.message(e)
+                                    .startsWith("failed to create typed patch object");
             return rejected
                     ? Finding.no("Rejected", KubernetesObjects.message(e))
                     : Finding.unknown("KubernetesUnavailable", KubernetesObjects.message(e));
@@ -58,39 +52,47 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
 
     private Finding apply(Consumer<MountedFiles.Stored> onStored) {
         KubernetesObjects objects = plane.objects();
-        Names names = blueprint.names();
-        Volumes volumes = Volumes.of(objects, blueprint);
+        Names names = Names.of(resource);
+        Volumes volumes = Volumes.of(objects, names);
         // Volumes are enlarged first, because a full disk may be the reason why everything else
         // fails.
-        Optional<NotAccepted> notEnlarged = volumes.enlargeTo(blueprint.spec().storage().size());
-        OwnPasswords own = new OwnPasswords(objects, blueprint);
+        Optional<NotAccepted> notEnlarged = volumes.enlargeTo(resource.getSpec().storage().size());
+        // The credentials do not depend on the sides, so they are maintained while etcd is down.
+        Blueprint withoutSides = new Blueprint(resource, plane.installation());
+        OwnPasswords own = new OwnPasswords(objects, withoutSides);
         Map<String, String> mounted = own.mounted();
-        maintainCredentials(mounted);
+        maintainCredentials(withoutSides, mounted);
 
+        RecordedSides recorded = RecordedSides.of(plane, resource).checkedAgainst(plane, volumes);
+        Blueprint blueprint = recorded.blueprint();
+        VersionUpgrade upgrade = new VersionUpgrade(plane, blueprint, recorded.upgrade());
+        upgrade.requireAllowedEdit();
+        new Certificates(names, blueprint.spec()).requireExternalNames();
         Declaration declaration = Declaration.of(plane, blueprint);
-        StatefulSet nodes = NodeSet.of(blueprint);
-        objects.findOwn(nodes).ifPresent(existing -> NodeSet.keepFrom(existing, nodes));
+        Workloads workloads = new Workloads(objects, blueprint);
 
         Map<String, String> passwords = own.wanted(volumes);
         plane.users().ensureCluster(names);
 
         boolean hasData = declaration.hasData(volumes);
-        volumes.annotate(hasData);
+        volumes.annotate(hasData, blueprint.sides());
+        Optional<String> imported =
+                new ImportStatus(
+                                PodReport.readAll(plane.store(), names.cluster())
+                                        .get(PodReport.IMPORT))
+                        .result()
+                        .filter(_ -> hasData);
+        Map<String, String> parameters = declaration.file().spec().parameters();
         MountedFiles files =
                 new MountedFiles(
                         plane,
                         blueprint,
                         passwords,
-                        declaration.file().spec().parameters(),
-                        hasData);
-        if (plane.installation().networkPolicies()) {
-            objects.apply(Policies.network(blueprint));
-        } else {
-            objects.deleteOwn(Policies.network(blueprint));
-        }
-        Stream.of(Policies.of(blueprint), Services.of(blueprint))
-                .<HasMetadata>flatMap(List::stream)
-                .forEach(objects::apply);
+                        parameters,
+                        hasData,
+                        upgrade.files(parameters),
+                        imported.isPresent());
+        workloads.applyPoliciesAndServices();
 
         // The file comes before the pods: a new node must be declared when it starts, and a node is
         // removed only if the file may drop it.
@@ -100,9 +102,8 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
             share(passwords);
         }
         onStored.accept(stored);
-        objects.apply(nodes);
-        objects.apply(PoolSet.of(blueprint));
-        deleteServicesOfRemovedNodes();
+        workloads.applyStatefulSets();
+        workloads.deleteUnused();
         if (blueprint.spec().backup() == null) {
             new BackupScheduling(plane, blueprint).remove();
         }
@@ -112,21 +113,38 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
         return Finding.yes(
                 "Applied",
                 "The resource has been applied."
-                        + (hasData && blueprint.spec().restore() != null
-                                ? " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/kubernetes-backups.md."
-                                : ""));
+                        + remarks(hasData, imported, volumes.outside(blueprint.sides())));
+    }
+
+    private String remarks(boolean hasData, Optional<String> imported, List<String> unusedClaims) {
+        StringBuilder text = new StringBuilder();
+        if (hasData && resource.getSpec().restore() != null) {
+            text.append(
+                    " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/kubernetes-backups.md.");
+        }
+        if (imported.isPresent() && resource.getSpec().importFrom() != null) {
+            text.append(' ')
+                    .append(imported.get())
+                    .append(" spec.import has no further effect, and can be removed.");
+        }
+        if (!unusedClaims.isEmpty()) {
+            text.append(" These claims belong to a version that no longer runs: ")
+                    .append(String.join(" ", unusedClaims));
+        }
+        return text.toString();
     }
 
     /**
      * Renews and replaces the Secrets that do not depend on the resource's edits, even if one is
      * refused.
      */
-    private void maintainCredentials(Map<String, String> mounted) {
+    private void maintainCredentials(Blueprint blueprint, Map<String, String> mounted) {
         if (mounted.keySet().containsAll(Roles.ALL_KEYS)) {
             share(mounted);
         }
         Authority authority = plane.authority().current();
-        Secrets.certificates(blueprint.names(), blueprint.spec())
+        new Certificates(blueprint.names(), blueprint.spec())
+                .bySecret()
                 .forEach(
                         (name, subject) ->
                                 plane.objects()
@@ -141,24 +159,6 @@ record Provisioning(ControlPlane plane, Blueprint blueprint) {
 
     private void share(Map<String, String> passwords) {
         new SystemSecrets(plane.objects(), plane.installation())
-                .share(blueprint.names(), passwords);
-    }
-
-    private void deleteServicesOfRemovedNodes() {
-        Names names = blueprint.names();
-        KubernetesClient client = plane.objects().client();
-        Set<String> removed =
-                IntStream.range(blueprint.spec().nodes(), BatonClusterSpec.MOST_PODS)
-                        .mapToObj(names::node)
-                        .collect(Collectors.toSet());
-        client
-                .services()
-                .inNamespace(names.namespace())
-                .withLabels(names.labels())
-                .list()
-                .getItems()
-                .stream()
-                .filter(service -> removed.contains(service.getMetadata().getName()))
-                .forEach(service -> client.resource(service).delete());
+                .share(Names.of(resource), passwords);
     }
 }

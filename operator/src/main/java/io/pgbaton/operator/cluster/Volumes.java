@@ -7,16 +7,16 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.objects.Names;
-import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.objects.Side;
+import io.pgbaton.operator.objects.Sides;
 import io.pgbaton.operator.resource.NotAccepted;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The PersistentVolumeClaims of a cluster's nodes. The operator never deletes one. */
 record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
@@ -27,36 +27,95 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
      */
     private static final String HAS_DATA = "pgbaton.io/has-data";
 
+    /** The major version of a claim's data. */
+    private static final String VERSION = "pgbaton.io/postgres";
+
+    /** Marks the claims of a side that a major upgrade has removed. */
+    private static final String RETIRED = "pgbaton.io/retired";
+
+    private static final String PREFIX = "data-";
+
     /**
-     * Reads the claims that the cluster's StatefulSet would use.
+     * Reads the claims of the cluster's nodes, on any side.
      *
-     * @throws NotAccepted if one of them belongs to something else
+     * @throws NotAccepted if one that the original side would use belongs to something else
      */
-    static Volumes of(KubernetesObjects objects, Blueprint blueprint) {
-        Names names = blueprint.names();
-        Set<String> own =
-                IntStream.range(0, BatonClusterSpec.MOST_PODS)
-                        .mapToObj(number -> "data-" + names.node(number))
-                        .collect(Collectors.toSet());
-        List<PersistentVolumeClaim> claims =
-                objects
-                        .client()
+    static Volumes of(KubernetesObjects objects, Names names) {
+        return of(objects, new Side(names, Side.UNSTATED, true));
+    }
+
+    /**
+     * Reads the claims of the cluster's nodes, on any side.
+     *
+     * @throws NotAccepted if one that this side would use belongs to something else
+     */
+    static Volumes of(KubernetesObjects objects, Side needed) {
+        Names names = needed.names();
+        List<PersistentVolumeClaim> own = new ArrayList<>();
+        for (PersistentVolumeClaim claim :
+                objects.client()
                         .persistentVolumeClaims()
                         .inNamespace(names.namespace())
                         .list()
-                        .getItems()
-                        .stream()
-                        .filter(claim -> own.contains(claim.getMetadata().getName()))
-                        .toList();
-        for (PersistentVolumeClaim claim : claims) {
-            if (!names.cluster().equals(claim.getMetadata().getLabels().get(Names.CLUSTER_LABEL))) {
+                        .getItems()) {
+            boolean labeled =
+                    names.cluster()
+                            .equals(claim.getMetadata().getLabels().get(Names.CLUSTER_LABEL));
+            if (labeled && Side.ofNode(names, node(claim), Side.UNSTATED).isPresent()) {
+                own.add(claim);
+            } else if (needed.has(node(claim))) {
                 throw new NotAccepted(
                         "NameConflict",
                         "PersistentVolumeClaim %s exists and was not created for this cluster; give the cluster another name"
                                 .formatted(claim.getMetadata().getName()));
             }
         }
-        return new Volumes(objects, claims);
+        return new Volumes(objects, own);
+    }
+
+    /** Returns the node that a claim would belong to, or an empty string. */
+    private static String node(PersistentVolumeClaim claim) {
+        String name = claim.getMetadata().getName();
+        return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : "";
+    }
+
+    /** Returns the major version of the original side's data, if its claims record one. */
+    Optional<Integer> originalVersion(Names names) {
+        Side original = new Side(names, Side.UNSTATED, true);
+        return claims.stream()
+                .filter(claim -> original.has(node(claim)))
+                .flatMap(
+                        claim ->
+                                Stream.ofNullable(
+                                        claim.getMetadata().getAnnotations().get(VERSION)))
+                .filter(version -> version.matches("\\d\\d"))
+                .map(Integer::valueOf)
+                .findFirst();
+    }
+
+    /** Returns whether a side has a claim, other than those that an upgrade has left behind. */
+    boolean inUse(Side side) {
+        return claims.stream()
+                .anyMatch(
+                        claim ->
+                                side.has(node(claim))
+                                        && !"yes"
+                                                .equals(
+                                                        claim.getMetadata()
+                                                                .getAnnotations()
+                                                                .get(RETIRED)));
+    }
+
+    /** Returns the names of the claims that belong to none of these sides. */
+    List<String> outside(Sides sides) {
+        return claims.stream()
+                .filter(claim -> sideOf(claim, sides).isEmpty())
+                .map(claim -> claim.getMetadata().getName())
+                .toList();
+    }
+
+    private static Optional<Side> sideOf(PersistentVolumeClaim claim, Sides sides) {
+        return sides.all().stream().filter(side -> side.has(node(claim))).findAny();
     }
 
     /** Returns whether a node's claim was created after a time. */
@@ -65,7 +124,7 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
                 objects.client()
                         .persistentVolumeClaims()
                         .inNamespace(names.namespace())
-                        .withName("data-" + node)
+                        .withName(PREFIX + node)
                         .get();
         return claim != null
                 && Instant.parse(claim.getMetadata().getCreationTimestamp()).isAfter(time);
@@ -80,13 +139,18 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
                 .anyMatch(claim -> claim.getMetadata().getAnnotations().containsKey(HAS_DATA));
     }
 
-    /** Protects the claims from ArgoCD, and records on them whether the cluster has data. */
-    void annotate(boolean hasData) {
-        Map<String, String> annotations = new TreeMap<>(Blueprint.NOT_PRUNED);
-        if (hasData) {
-            annotations.put(HAS_DATA, "yes");
+    /** Protects the claims from ArgoCD, and records on them which data the cluster has. */
+    void annotate(boolean hasData, Sides sides) {
+        for (PersistentVolumeClaim claim : claims) {
+            Map<String, String> annotations = new TreeMap<>(Blueprint.NOT_PRUNED);
+            if (hasData) {
+                Optional<Side> side = sideOf(claim, sides);
+                annotations.put(HAS_DATA, "yes");
+                annotations.put(RETIRED, side.isEmpty() ? "yes" : "no");
+                side.ifPresent(used -> annotations.put(VERSION, String.valueOf(used.version())));
+            }
+            objects.ensureAnnotations(claim, annotations);
         }
-        claims.forEach(claim -> objects.ensureAnnotations(claim, annotations));
     }
 
     boolean anyBeingDeleted() {
@@ -123,6 +187,6 @@ record Volumes(KubernetesObjects objects, List<PersistentVolumeClaim> claims) {
 
     boolean has(String node) {
         return claims.stream()
-                .anyMatch(claim -> claim.getMetadata().getName().equals("data-" + node));
+                .anyMatch(claim -> claim.getMetadata().getName().equals(PREFIX + node));
     }
 }

@@ -7,10 +7,10 @@ import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.util.Map;
 
 /**
- * A resource together with the installation's settings: everything from which a cluster's objects
- * are computed.
+ * A resource together with its sides and the installation's settings: everything from which a
+ * cluster's objects are computed.
  */
-public record Blueprint(BatonCluster resource, Installation installation) {
+public record Blueprint(BatonCluster resource, Installation installation, Sides sides) {
 
     /**
      * Keeps ArgoCD from pruning an object without an owner, which it claims by its label {@code
@@ -22,6 +22,19 @@ public record Blueprint(BatonCluster resource, Installation installation) {
                     "Prune=false,Delete=false",
                     "argocd.argoproj.io/compare-options",
                     "IgnoreExtraneous");
+
+    /** Creates the blueprint of a new cluster. */
+    public Blueprint(BatonCluster resource, Installation installation) {
+        this(
+                resource,
+                installation,
+                Sides.only(new Side(Names.of(resource), resource.getSpec().postgres(), true)));
+    }
+
+    /** Returns whether a major upgrade is requested or in progress. */
+    public boolean upgrading() {
+        return sides.inactive() != null || spec().postgres() > sides.active().version();
+    }
 
     public Names names() {
         return Names.of(resource);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An S3 bucket and its access key, as the user's Secret describes them. */
+/** An S3 bucket and its credentials, as the user's Secret describes them. */
 public final class Bucket {
 
     private static final String CA = "ca.crt";
@@ -23,6 +23,9 @@ public final class Bucket {
         BUCKET("\\w[\\w.-]*", "the name of the bucket, without s3:// or a path"),
         ACCESS_KEY_ID("\\p{Graph}+", "the ID of an access key"),
         SECRET_ACCESS_KEY("\\p{Graph}+", "the secret of the access key"),
+        KEY_TYPE(
+                "(shared|web-id)?",
+                "shared for an access key, or web-id for the service account's web identity"),
         REGION("[\\w-]*", "a region such as eu-central-1"),
         PREFIX("/?(\\w[\\w.-]*+/?){0,20}", "a path in the bucket, such as production/eu");
 
@@ -59,7 +62,10 @@ public final class Bucket {
             }
         }
         for (Field field : Field.values()) {
-            if (!get(field).matches(field.syntax)) {
+            boolean unused =
+                    usesWebIdentity()
+                            && (field == Field.ACCESS_KEY_ID || field == Field.SECRET_ACCESS_KEY);
+            if (!unused && !get(field).matches(field.syntax)) {
                 throw new NotAccepted(
                         "InvalidSecret",
                         "the key %s of Secret %s is missing or invalid; set it to %s"
@@ -91,6 +97,10 @@ public final class Bucket {
 
     String region() {
         return get(Field.REGION).isEmpty() ? "us-east-1" : get(Field.REGION);
+    }
+
+    public boolean usesWebIdentity() {
+        return get(Field.KEY_TYPE).equals("web-id");
     }
 
     String keyId() {

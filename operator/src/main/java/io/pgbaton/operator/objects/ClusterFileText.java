@@ -25,13 +25,16 @@ public final class ClusterFileText {
 
     private ClusterFileText() {}
 
-    public static String of(Blueprint blueprint) {
+    public static String of(Blueprint blueprint, Side side) {
         BackupSpec backup = blueprint.spec().backup();
-        return of(blueprint, backup == null ? Map.of() : RepositoryFiles.section(backup));
+        return of(
+                blueprint,
+                side,
+                backup == null ? Map.of() : RepositoryFiles.section(backup, side.version()));
     }
 
     /** Returns the file with this section {@code backup}. */
-    static String of(Blueprint blueprint, Map<String, Object> backup) {
+    static String of(Blueprint blueprint, Side side, Map<String, Object> backup) {
         Names names = blueprint.names();
         BatonClusterSpec wanted = blueprint.spec();
         Map<String, Object> failover = new TreeMap<>(wanted.failover());
@@ -40,8 +43,7 @@ public final class ClusterFileText {
         spec.put("engine", "streaming");
         spec.put(
                 "nodes",
-                IntStream.range(0, wanted.nodes())
-                        .mapToObj(names::node)
+                side.nodes(wanted.nodes()).stream()
                         .map(node -> Map.of("name", node, "host", names.host(node)))
                         .toList());
         spec.put(

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.pgbaton.operator.postgres.HbaRules;
 import io.pgbaton.operator.postgres.Roles;
+import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,11 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Builds the ConfigMaps with the servers' configuration files, from those in k8s/base. */
 public final class ConfigFiles {
 
-    static final String POSTGRES = "postgres";
     static final String PGBOUNCER = "pgbouncer";
 
     /**
@@ -29,50 +30,69 @@ public final class ConfigFiles {
      * Keeps one client's SET, such as the empty search_path of pg_dump, away from the next client.
      * DISCARD ALL would also release advisory locks that their clients believe they hold.
      */
-    private static final String POOL_SETTINGS =
+    private static final String TRANSACTION_SETTINGS =
             "server_reset_query = RESET ALL\nserver_reset_query_always = 1\n";
 
     private ConfigFiles() {}
 
     public static List<ConfigMap> of(Blueprint blueprint) {
-        Names names = blueprint.names();
+        return Stream.concat(
+                        blueprint.sides().all().stream().map(side -> postgres(blueprint, side)),
+                        Stream.of(pgbouncer(blueprint)))
+                .toList();
+    }
+
+    /** Returns the name of the ConfigMap of a side's nodes. */
+    public static String name(Side side) {
+        return side.name() + "-postgres";
+    }
+
+    private static ConfigMap postgres(Blueprint blueprint, Side side) {
         // PostgreSQL switches WAL files at archive_timeout even if archive_mode is off.
         String removed =
-                blueprint.spec().backup() == null ? "mode|command|timeout" : "mode|command";
+                "archive_mode|archive_command"
+                        + (blueprint.spec().backup() == null ? "|archive_timeout" : "")
+                        + (side.version() < 16 ? "|reserved_connections" : "");
         long quarterOfVolume =
                 blueprint.spec().storage().size().getNumericalAmount().longValue() / 4;
-        String postgres =
-                base("postgresql.conf")
-                                .replaceAll("(?m)^archive_(" + removed + ").*\n", "")
-                                .replaceFirst(
-                                        "(?m)^(max_slot_wal_keep_size = ).*",
-                                        "$1" + (quarterOfVolume >> 20) + "MB")
-                        + POD_SETTINGS;
-        String pgbouncer =
+        String settings = base("postgresql.conf").replaceAll("(?m)^(" + removed + ") .*\n", "");
+        return configMap(
+                blueprint,
+                name(side),
+                Map.of(
+                        "postgresql.conf",
+                        set(settings, "max_slot_wal_keep_size", (quarterOfVolume >> 20) + "MB")
+                                + POD_SETTINGS,
+                        "pg_hba.conf",
+                        HbaRules.file(
+                                base("pg_hba.conf"), blueprint.spec(), blueprint.upgrading())));
+    }
+
+    private static ConfigMap pgbouncer(Blueprint blueprint) {
+        BatonClusterSpec.PgBouncer wanted = blueprint.spec().pgbouncer();
+        String settings =
                 base("pgbouncer.ini")
-                                .replace("/run/pgbouncer/databases.ini", names.fragment())
-                                .replace(
-                                        "admin_users = pgbaton",
-                                        "admin_users = " + Roles.POOL_ADMIN)
-                        + POOL_SETTINGS;
-        return List.of(
-                configMap(
-                        blueprint,
-                        POSTGRES,
-                        Map.of(
-                                "postgresql.conf",
-                                postgres,
-                                "pg_hba.conf",
-                                HbaRules.file(base("pg_hba.conf"), blueprint.spec()))),
-                configMap(blueprint, PGBOUNCER, Map.of("pgbouncer.ini", pgbouncer)));
+                        .replace("/run/pgbouncer/databases.ini", blueprint.names().fragment());
+        settings = set(settings, "admin_users", Roles.POOL_ADMIN);
+        settings = set(settings, "pool_mode", wanted.poolMode());
+        settings = set(settings, "default_pool_size", wanted.poolSize());
+        settings = set(settings, "max_client_conn", wanted.maxClientConnections());
+        settings +=
+                wanted.poolMode().equals("transaction")
+                        ? TRANSACTION_SETTINGS
+                        : "server_reset_query = DISCARD ALL\nserver_reset_query_always = 0\n";
+        settings += "max_db_connections = " + wanted.maxDatabaseConnections() + "\n";
+        return configMap(
+                blueprint, blueprint.names().object(PGBOUNCER), Map.of("pgbouncer.ini", settings));
+    }
+
+    private static String set(String file, String name, Object value) {
+        return file.replaceFirst("(?m)^" + name + " = .*", name + " = " + value);
     }
 
     private static ConfigMap configMap(
-            Blueprint blueprint, String suffix, Map<String, String> files) {
-        return new ConfigMapBuilder()
-                .withMetadata(blueprint.owned(blueprint.names().object(suffix)))
-                .withData(files)
-                .build();
+            Blueprint blueprint, String name, Map<String, String> files) {
+        return new ConfigMapBuilder().withMetadata(blueprint.owned(name)).withData(files).build();
     }
 
     private static String base(String name) {

@@ -2,6 +2,7 @@ package io.pgbaton.operator.objects;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param architecture the processor architecture of the images; empty if they run on any host
  * @param etcd the URLs of the etcd members
  * @param networkPolicies whether each cluster gets a NetworkPolicy
+ * @param metricsFrom whom that policy admits to the metrics
  */
 public record Installation(
         String namespace,
@@ -24,7 +26,8 @@ public record Installation(
         String pullPolicy,
         List<String> pullSecrets,
         List<String> etcd,
-        boolean networkPolicies) {
+        boolean networkPolicies,
+        List<NetworkPolicyPeer> metricsFrom) {
 
     /** The vantages of the chart's health-monitors. */
     public static final List<String> VANTAGES = List.of("a", "b", "c");

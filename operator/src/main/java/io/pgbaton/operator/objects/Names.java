@@ -53,11 +53,6 @@ public record Names(String namespace, String name) {
         return name + "-" + suffix;
     }
 
-    /** Returns the name of a node, which is also that of its pod and its Service. */
-    public String node(int number) {
-        return name + "-" + number;
-    }
-
     /** Returns the name of the pools' StatefulSet and headless Service. */
     public String pools() {
         return object("pool");

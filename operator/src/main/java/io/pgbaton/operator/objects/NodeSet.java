@@ -40,9 +40,11 @@ public final class NodeSet {
 
     private static final String MEMORY_SETTINGS = "PGBATON_MEMORY_SETTINGS";
 
+    private static final String VERSION = "PGBATON_POSTGRES";
+
     private NodeSet() {}
 
-    public static StatefulSet of(Blueprint blueprint) {
+    public static StatefulSet of(Blueprint blueprint, Side side) {
         Names names = blueprint.names();
         BatonClusterSpec spec = blueprint.spec();
         List<String> restartOnChangeOf =
@@ -52,15 +54,20 @@ public final class NodeSet {
                                 amount(spec.resources().cpu()),
                                 amount(spec.resources().memory())));
         // A field that is not used must not change the hash that earlier versions computed.
-        Stream.of(ExtensionSettings.file(spec.parameters()), engine(spec).orElse(""))
+        Stream.of(
+                        ExtensionSettings.file(spec.parameters()),
+                        engine(spec).orElse(""),
+                        side.version() == Side.UNSTATED ? "" : "pg" + side.version(),
+                        spec.metrics() ? "metrics" : "")
                 .filter(value -> !value.isEmpty())
                 .forEach(restartOnChangeOf::add);
         return Pods.statefulSet(
                         blueprint,
-                        names.name(),
+                        side.name(),
                         Names.POSTGRES,
+                        side.selector(),
                         spec.nodes(),
-                        pod(blueprint),
+                        pod(blueprint, side),
                         restartOnChangeOf)
                 .editSpec()
                 .withServiceName(names.object(Services.NODES))
@@ -83,6 +90,15 @@ public final class NodeSet {
                 && memory(existing).equals(memory(wanted))) {
             server(wanted).getEnv().removeIf(isSettings);
         }
+    }
+
+    /** Returns the major version that a StatefulSet runs. */
+    public static int version(StatefulSet set) {
+        return server(set).getEnv().stream()
+                .filter(one -> one.getName().equals(VERSION))
+                .map(one -> Integer.valueOf(one.getValue()))
+                .findAny()
+                .orElse(Side.UNSTATED);
     }
 
     private static Container server(StatefulSet set) {
@@ -143,7 +159,7 @@ public final class NodeSet {
                 .build();
     }
 
-    private static PodSpec pod(Blueprint blueprint) {
+    private static PodSpec pod(Blueprint blueprint, Side side) {
         Names names = blueprint.names();
         // The start script reads the passwords by role name, and the pgbaton command by the name in
         // the cluster file.
@@ -160,16 +176,16 @@ public final class NodeSet {
         Volume repository = secret("repository", names.object(Secrets.REPOSITORY), List.of());
         repository.getSecret().setOptional(blueprint.spec().backup() == null);
         PodSpecBuilder pod =
-                Pods.pod(blueprint, Names.POSTGRES)
+                Pods.pod(blueprint, side.ownPods())
                         .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
-                        .withContainers(postgres(blueprint))
+                        .withContainers(postgres(blueprint, side))
                         .withVolumes(
                                 secret(
                                         "passwords",
                                         names.object(Secrets.MOUNTED_PASSWORDS),
                                         passwords),
                                 secret("tls", names.object(Secrets.NODE_TLS), List.of()),
-                                Pods.configMap("configuration", names.object(ConfigFiles.POSTGRES)),
+                                Pods.configMap("configuration", ConfigFiles.name(side)),
                                 secret("setup", names.object(Secrets.SETUP), List.of()),
                                 repository,
                                 inMemory("private"),
@@ -180,7 +196,25 @@ public final class NodeSet {
             pod.addToContainers(pgBackRestServer(blueprint))
                     .addToVolumes(Pods.onDisk("pgbackrest"));
         }
+        if (blueprint.spec().metrics()) {
+            pod.addToContainers(ExporterContainer.of(blueprint))
+                    .addToVolumes(ExporterContainer.password(blueprint));
+        }
         return pod.build();
+    }
+
+    /** The default version keeps the image's own PATH, which a derived image may have extended. */
+    private static List<EnvVar> versionSettings(int version) {
+        EnvVar number = variable(VERSION, String.valueOf(version));
+        return version == Side.UNSTATED
+                ? List.of(number)
+                : List.of(
+                        number,
+                        variable(
+                                "PATH",
+                                "/usr/local/bin:/usr/lib/postgresql/"
+                                        + version
+                                        + "/bin:/usr/sbin:/usr/bin"));
     }
 
     /** Returns the server through which the backup-scheduler reads the data directory. */
@@ -190,9 +224,7 @@ public final class NodeSet {
                         "pgbackrest",
                         blueprint.installation().image("postgres", blueprint.spec().imageTag()))
                 .withCommand("tini", "--", "pgbaton-reload", Pods.TLS, "--", "pgbackrest")
-                .withArgs(
-                        "--config=" + RepositoryFiles.path(BackupSpec.PGBACKREST, Pods.REPOSITORY),
-                        "server")
+                .withArgs("--config=" + RepositoryFiles.pgBackRestPath(Pods.REPOSITORY), "server")
                 // With the address *, pgBackRest listens only on IPv4.
                 .withEnv(Pods.field("PGBACKREST_TLS_SERVER_ADDRESS", "status.podIP"))
                 .withResources(
@@ -210,7 +242,7 @@ public final class NodeSet {
     /**
      * There is no liveness probe, because it would repeatedly kill a server during a long recovery.
      */
-    private static Container postgres(Blueprint blueprint) {
+    private static Container postgres(Blueprint blueprint, Side side) {
         Names names = blueprint.names();
         BatonClusterSpec spec = blueprint.spec();
         return Pods.container(
@@ -220,18 +252,24 @@ public final class NodeSet {
                 .withEnv(Pods.etcdSettings(blueprint.installation()))
                 .addToEnv(
                         variable("PGBATON_CLUSTER", names.cluster()),
-                        variable("PGBATON_FIRST_NODE", names.node(0)),
-                        variable("PGBATON_FIRST_HOST", names.host(names.node(0))),
+                        variable("PGBATON_FIRST_NODE", side.node(0)),
+                        variable("PGBATON_FIRST_HOST", names.host(side.node(0))),
                         variable("PGBATON_DATABASES", spec.database()),
                         variable(
                                 ARCHIVE_COMMAND,
-                                engine(spec).map(RepositoryFiles::archiveCommand).orElse("")),
+                                engine(spec)
+                                        .map(
+                                                tool ->
+                                                        RepositoryFiles.archiveCommand(
+                                                                tool, side.version()))
+                                        .orElse("")),
                         variable(
                                 "PGBATON_EXTENSION_SETTINGS",
                                 ExtensionSettings.file(spec.parameters())),
                         variable(MEMORY_SETTINGS, MemorySettings.file(spec.resources().memory())),
                         Pods.field("PGBATON_POD_UID", "metadata.uid"),
                         variable("PGBATON_MONITORS", ""))
+                .addAllToEnv(versionSettings(side.version()))
                 .addNewPort()
                 .withName("postgres")
                 .withContainerPort(Services.POSTGRES_PORT)

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.pgbaton.operator.resource.BatonClusterSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,18 +56,21 @@ public final class Pods {
             Blueprint blueprint,
             String name,
             String component,
+            Map<String, String> selector,
             int replicas,
             PodSpec pod,
             List<?> restartOnChangeOf) {
         Names names = blueprint.names();
         BatonClusterSpec spec = blueprint.spec();
-        String hash =
-                Digest.ofJson(
+        PodSettings settings = new PodSettings(spec);
+        List<Object> hashed =
+                new ArrayList<>(
                         List.of(
                                 restartOnChangeOf,
                                 spec.nodeSelector(),
                                 spec.tolerations(),
                                 blueprint.resource().restartMark()));
+        hashed.addAll(settings.restartOnChangeOf());
         return new StatefulSetBuilder()
                 .withMetadata(blueprint.owned(name))
                 .withNewSpec()
@@ -75,12 +79,12 @@ public final class Pods {
                 .withNewUpdateStrategy()
                 .withType("OnDelete")
                 .endUpdateStrategy()
-                .withSelector(selector(names, component))
+                .withSelector(matching(selector))
                 .withNewTemplate()
-                .withNewMetadata()
+                .withNewMetadataLike(settings.metadata())
                 .addToLabels(names.labels())
-                .addToLabels(names.selector(component))
-                .addToAnnotations(SPEC_HASH, hash)
+                .addToLabels(selector)
+                .addToAnnotations(SPEC_HASH, Digest.ofJson(hashed))
                 .addToAnnotations("kubectl.kubernetes.io/default-container", component)
                 .endMetadata()
                 .withSpec(pod)
@@ -88,8 +92,7 @@ public final class Pods {
                 .endSpec();
     }
 
-    static PodSpecBuilder pod(Blueprint blueprint, String component) {
-        LabelSelector own = selector(blueprint.names(), component);
+    static PodSpecBuilder pod(Blueprint blueprint, LabelSelector own) {
         return new PodSpecBuilder()
                 .withEnableServiceLinks(false)
                 .withAutomountServiceAccountToken(false)
@@ -99,6 +102,9 @@ public final class Pods {
                                 .toList())
                 .withNodeSelector(nodeSelector(blueprint))
                 .withTolerations(blueprint.spec().tolerations())
+                .withAffinity(new PodSettings(blueprint.spec()).affinity())
+                .withPriorityClassName(blueprint.spec().priorityClassName())
+                .withServiceAccountName(blueprint.spec().serviceAccountName())
                 .withTopologySpreadConstraints(
                         spread("kubernetes.io/hostname", "DoNotSchedule", own),
                         spread("topology.kubernetes.io/zone", "ScheduleAnyway", own))
@@ -130,8 +136,8 @@ public final class Pods {
         return labels;
     }
 
-    static LabelSelector selector(Names names, String component) {
-        return new LabelSelectorBuilder().withMatchLabels(names.selector(component)).build();
+    static LabelSelector matching(Map<String, String> labels) {
+        return new LabelSelectorBuilder().withMatchLabels(labels).build();
     }
 
     private static TopologySpreadConstraint spread(

@@ -26,6 +26,7 @@ public final class PoolSet {
                         blueprint,
                         names.pools(),
                         Names.PGBOUNCER,
+                        names.selector(Names.PGBOUNCER),
                         blueprint.spec().pools(),
                         pod(blueprint),
                         List.of())
@@ -45,7 +46,7 @@ public final class PoolSet {
     private static PodSpec pod(Blueprint blueprint) {
         Names names = blueprint.names();
         String passwords = names.object(Secrets.MOUNTED_PASSWORDS);
-        return Pods.pod(blueprint, Names.PGBOUNCER)
+        return Pods.pod(blueprint, Pods.matching(names.selector(Names.PGBOUNCER)))
                 .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
                 .withInitContainers(configurator(blueprint))
                 .withContainers(pgbouncer(blueprint))

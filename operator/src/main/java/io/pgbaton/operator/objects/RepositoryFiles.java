@@ -21,10 +21,7 @@ public final class RepositoryFiles {
      */
     public static final String LOCATION = "location";
 
-    static final String STANZA = "db";
-
     private static final String PGBACKREST = "pgbackrest.conf";
-    private static final String WAL_G = "wal-g.json";
     private static final String CA = "s3-ca.crt";
 
     private RepositoryFiles() {}
@@ -39,7 +36,7 @@ public final class RepositoryFiles {
                 PGBACKREST,
 """
 tls-server-address=*
-tls-server-auth=%2$s=%3$s
+tls-server-auth=%2$s=*
 tls-server-cert-file=%1$s/tls.crt
 tls-server-key-file=%1$s/tls.key
 tls-server-ca-file=%1$s/ca.crt
@@ -47,7 +44,7 @@ pg1-host-cert-file=%1$s/tls.crt
 pg1-host-key-file=%1$s/tls.key
 pg1-host-ca-file=%1$s/ca.crt
 """
-                        .formatted(Pods.TLS, names.backupUser(), STANZA),
+                        .formatted(Pods.TLS, names.backupUser()),
                 String::concat);
         return files;
     }
@@ -65,14 +62,17 @@ pg1-host-ca-file=%1$s/ca.crt
                                 restore.namespace(), blueprint.names().namespace()),
                         restore.cluster());
         Map<String, String> files = files(bucket, source, Pods.SETUP);
-        files.put("source.yaml", ClusterFileText.of(blueprint, section(engine, Pods.SETUP)));
+        Side side = blueprint.sides().active();
+        files.put(
+                "source.yaml",
+                ClusterFileText.of(blueprint, side, section(engine, Pods.SETUP, side.version())));
         files.put("time", Objects.requireNonNullElse(restore.time(), ""));
         return files;
     }
 
     /** Returns {@code spec.backup} of the cluster file. */
-    static Map<String, Object> section(BackupSpec backup) {
-        Map<String, Object> section = section(backup.engine(), Pods.REPOSITORY);
+    static Map<String, Object> section(BackupSpec backup, int version) {
+        Map<String, Object> section = section(backup.engine(), Pods.REPOSITORY, version);
         section.putAll(
                 Map.of(
                         "schedule",
@@ -87,26 +87,52 @@ pg1-host-ca-file=%1$s/ca.crt
         return section;
     }
 
-    private static Map<String, Object> section(String engine, String directory) {
+    private static Map<String, Object> section(String engine, String directory, int version) {
         Map<String, Object> section =
-                new TreeMap<>(Map.of("engine", engine, "repository", path(engine, directory)));
+                new TreeMap<>(
+                        Map.of("engine", engine, "repository", path(engine, directory, version)));
         if (engine.equals(BackupSpec.PGBACKREST)) {
-            section.put("stanza", STANZA);
+            section.put("stanza", stanza(version));
         }
         return section;
     }
 
-    static String archiveCommand(String engine) {
-        String file = path(engine, Pods.REPOSITORY);
+    static String archiveCommand(String engine, int version) {
+        String file = path(engine, Pods.REPOSITORY, version);
         return "pgbaton-archive \"%p\" "
                 + (engine.equals(BackupSpec.PGBACKREST)
-                        ? "pgbackrest --config=" + file + " --stanza=" + STANZA + " archive-push"
+                        ? "pgbackrest --config="
+                                + file
+                                + " --stanza="
+                                + stanza(version)
+                                + " archive-push"
                         : "pgbaton-wal-g-push " + file);
     }
 
     /** Returns the path of a tool's configuration file. */
-    static String path(String engine, String directory) {
-        return directory + "/" + (engine.equals(BackupSpec.PGBACKREST) ? PGBACKREST : WAL_G);
+    private static String path(String engine, String directory, int version) {
+        return engine.equals(BackupSpec.PGBACKREST)
+                ? pgBackRestPath(directory)
+                : directory + "/" + walGFile(version);
+    }
+
+    static String pgBackRestPath(String directory) {
+        return directory + "/" + PGBACKREST;
+    }
+
+    private static String stanza(int version) {
+        return "db" + suffix(version);
+    }
+
+    private static String walGFile(int version) {
+        return "wal-g" + suffix(version) + ".json";
+    }
+
+    /**
+     * Each major version has its own location, because the WAL files of two have the same names.
+     */
+    private static String suffix(int version) {
+        return version == Side.UNSTATED ? "" : "-" + version;
     }
 
     private static Map<String, String> files(Bucket bucket, Names cluster, String directory) {
@@ -118,9 +144,11 @@ pg1-host-ca-file=%1$s/ca.crt
                 PGBACKREST,
                 pgBackRest(bucket, path)
                         + authority.map(file -> "repo1-storage-ca-file=" + file + "\n").orElse(""));
-        ObjectNode walG = walG(bucket, path);
-        authority.ifPresent(file -> walG.put("WALG_S3_CA_CERT_FILE", file));
-        files.put(WAL_G, walG.toString());
+        for (int version : Side.VERSIONS) {
+            ObjectNode walG = walG(bucket, path + "/wal-g" + suffix(version));
+            authority.ifPresent(file -> walG.put("WALG_S3_CA_CERT_FILE", file));
+            files.put(walGFile(version), walG.toString());
+        }
         bucket.authority().ifPresent(pem -> files.put(CA, pem));
         return files;
     }
@@ -139,8 +167,7 @@ repo1-s3-endpoint=%s
 repo1-s3-uri-style=%s
 repo1-s3-bucket=%s
 repo1-s3-region=%s
-repo1-s3-key=%s
-repo1-s3-key-secret=%s
+%s
 """
                 .formatted(
                         path,
@@ -148,21 +175,29 @@ repo1-s3-key-secret=%s
                         bucket.pathStyle() ? "path" : "host",
                         bucket.name(),
                         bucket.region(),
-                        bucket.keyId(),
-                        bucket.secretKey());
+                        bucket.usesWebIdentity()
+                                ? "repo1-s3-key-type=web-id"
+                                : "repo1-s3-key="
+                                        + bucket.keyId()
+                                        + "\nrepo1-s3-key-secret="
+                                        + bucket.secretKey());
     }
 
     private static ObjectNode walG(Bucket bucket, String path) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("WALG_S3_PREFIX", "s3://" + bucket.name() + path + "/wal-g")
-                .put("AWS_ENDPOINT", "https://" + bucket.endpoint())
-                .put("AWS_S3_FORCE_PATH_STYLE", String.valueOf(bucket.pathStyle()))
-                .put("AWS_REGION", bucket.region())
-                .put("AWS_ACCESS_KEY_ID", bucket.keyId())
-                .put("AWS_SECRET_ACCESS_KEY", bucket.secretKey())
-                // With the default of 16, the upload buffers can exceed the memory limit of a small
-                // node.
-                .put("WALG_UPLOAD_CONCURRENCY", "2");
+        ObjectNode settings =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("WALG_S3_PREFIX", "s3://" + bucket.name() + path)
+                        .put("AWS_ENDPOINT", "https://" + bucket.endpoint())
+                        .put("AWS_S3_FORCE_PATH_STYLE", String.valueOf(bucket.pathStyle()))
+                        .put("AWS_REGION", bucket.region())
+                        // With the default of 16, the upload buffers can exceed the memory limit of
+                        // a small
+                        // node.
+                        .put("WALG_UPLOAD_CONCURRENCY", "2");
+        return bucket.usesWebIdentity()
+                ? settings
+                : settings.put("AWS_ACCESS_KEY_ID", bucket.keyId())
+                        .put("AWS_SECRET_ACCESS_KEY", bucket.secretKey());
     }
 }

@@ -42,9 +42,9 @@ public final class SchedulerDeployment {
                 .withMetadata(blueprint.owned(names.object(Names.SCHEDULER)))
                 .withNewSpec()
                 .withReplicas(1)
-                .withSelector(Pods.selector(names, Names.SCHEDULER))
+                .withSelector(Pods.matching(names.selector(Names.SCHEDULER)))
                 .withNewTemplate()
-                .withNewMetadata()
+                .withNewMetadataLike(new PodSettings(blueprint.spec()).metadata())
                 .addToLabels(names.labels())
                 .addToLabels(names.selector(Names.SCHEDULER))
                 .addToAnnotations(REPOSITORY, Digest.of(location))
@@ -74,7 +74,7 @@ public final class SchedulerDeployment {
                 List.of(
                         file(Roles.CONTROL, names.passwordFile(Roles.CONTROL)),
                         file(Roles.TOKEN, Roles.TOKEN));
-        return Pods.pod(blueprint, Names.SCHEDULER)
+        return Pods.pod(blueprint, Pods.matching(names.selector(Names.SCHEDULER)))
                 .withContainers(scheduler(blueprint, image))
                 .withVolumes(
                         secret("passwords", names.object(Secrets.MOUNTED_PASSWORDS), passwords),

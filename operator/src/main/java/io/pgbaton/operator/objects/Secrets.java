@@ -1,18 +1,13 @@
 package io.pgbaton.operator.objects;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.pgbaton.operator.pki.Subject;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Describes a cluster's Secrets. */
 public final class Secrets {
@@ -55,12 +50,14 @@ public final class Secrets {
 
     /**
      * Returns a role's connection settings. They name the first database that a further role owns,
-     * and otherwise {@code spec.database}.
+     * and otherwise {@code spec.database}. Those of a role that the pools do not know name the
+     * primary.
      */
     public static Map<String, String> connection(
-            Blueprint blueprint, String role, String password, String authority) {
+            Blueprint blueprint, String role, boolean pooled, String password, String authority) {
         Names names = blueprint.names();
-        String host = names.host(names.object(Services.READ_WRITE));
+        String host = names.host(names.object(pooled ? Services.READ_WRITE : Services.PRIMARY));
+        int port = pooled ? Services.POOL_PORT : Services.POSTGRES_PORT;
         String database =
                 blueprint.spec().databases().stream()
                         .filter(one -> one.owner().equals(role) && !role.equals(Roles.APPLICATION))
@@ -68,7 +65,7 @@ public final class Secrets {
                         .findFirst()
                         .orElse(blueprint.spec().database());
         String path = "/" + database + "?sslmode=require";
-        String address = host + ":" + Services.POOL_PORT + path;
+        String address = host + ":" + port + path;
         String direct =
                 names.host(names.object(Services.PRIMARY)) + ":" + Services.POSTGRES_PORT + path;
         String encoded = URLEncoder.encode(password, StandardCharsets.UTF_8).replace("+", "%20");
@@ -84,7 +81,7 @@ public final class Secrets {
                 "host",
                 host,
                 "port",
-                String.valueOf(Services.POOL_PORT),
+                String.valueOf(port),
                 "dbname",
                 database,
                 "username",
@@ -118,56 +115,5 @@ public final class Secrets {
                                 line.substring(start.length(), line.length() - 1)
                                         .replace("\"\"", "\""))
                 .findFirst();
-    }
-
-    /** Returns the cluster's certificates, by the name of their Secret. */
-    public static Map<String, Subject> certificates(Names names, BatonClusterSpec spec) {
-        Map<String, Subject> all =
-                new TreeMap<>(
-                        Map.of(
-                                names.object(NODE_TLS),
-                                nodes(names),
-                                names.object(POOL_TLS),
-                                pools(names)));
-        if (spec.backup() != null) {
-            all.put(names.object(SCHEDULER_TLS), scheduler(names));
-        }
-        return all;
-    }
-
-    /**
-     * Returns the certificate of the backup-scheduler, as a client of etcd and of pgBackRest on the
-     * nodes.
-     */
-    private static Subject scheduler(Names names) {
-        return new Subject(names.backupUser(), List.of(Subject.ETCD_CLIENT, "localhost"));
-    }
-
-    /** Returns the certificate of the nodes, for PostgreSQL and as a client of etcd. */
-    private static Subject nodes(Names names) {
-        return subject(
-                names.nodeUser(),
-                Stream.of(Services.READ_ONLY, Services.PRIMARY)
-                        .flatMap(suffix -> names.clientNames(names.object(suffix)).stream()),
-                number -> names.host(names.node(number)));
-    }
-
-    /** Returns the certificate of the pools, for PgBouncer and as a client of etcd. */
-    private static Subject pools(Names names) {
-        return subject(
-                names.poolUser(),
-                names.clientNames(names.object(Services.READ_WRITE)).stream(),
-                names::poolHost);
-    }
-
-    private static Subject subject(String user, Stream<String> services, IntFunction<String> pod) {
-        return new Subject(
-                user,
-                Stream.of(
-                                Stream.of(Subject.ETCD_CLIENT, "localhost"),
-                                services,
-                                IntStream.range(0, BatonClusterSpec.MOST_PODS).mapToObj(pod))
-                        .flatMap(hosts -> hosts)
-                        .toList());
     }
 }

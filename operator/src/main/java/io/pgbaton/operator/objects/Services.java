@@ -2,6 +2,7 @@ package io.pgbaton.operator.objects;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.pgbaton.operator.resource.BatonClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class Services {
     public static List<Service> of(Blueprint blueprint) {
         Names names = blueprint.names();
         List<Service> all = new ArrayList<>();
-        all.add(pools(blueprint, names.object(READ_WRITE)).build());
+        all.add(exposed(blueprint, "readWrite", pools(blueprint, names.object(READ_WRITE))));
         // pgbaton reaches each admin console by name, before the pod is ready for clients.
         all.add(
                 pools(blueprint, names.pools())
@@ -38,14 +39,26 @@ public final class Services {
                         .endSpec()
                         .build());
         all.add(
-                nodes(blueprint, names.object(READ_ONLY), Map.of("pgbaton.io/reads", "yes"))
-                        .build());
+                exposed(
+                        blueprint,
+                        "readOnly",
+                        nodes(
+                                blueprint,
+                                names.object(READ_ONLY),
+                                Map.of("pgbaton.io/reads", "yes"))));
         all.add(
-                nodes(blueprint, names.object(PRIMARY), Map.of("pgbaton.io/role", "primary"))
-                        .build());
+                exposed(
+                        blueprint,
+                        "primary",
+                        nodes(
+                                blueprint,
+                                names.object(PRIMARY),
+                                Map.of("pgbaton.io/role", "primary"))));
         // Each node has its own Service, so its address stays the same when its pod is replaced.
-        for (int number = 0; number < blueprint.spec().nodes(); number++) {
-            String node = names.node(number);
+        for (String node :
+                blueprint.sides().all().stream()
+                        .flatMap(side -> side.nodes(blueprint.spec().nodes()).stream())
+                        .toList()) {
             all.add(
                     nodes(blueprint, node, Map.of("statefulset.kubernetes.io/pod-name", node))
                             .editSpec()
@@ -58,6 +71,35 @@ public final class Services {
                             .build());
         }
         return all;
+    }
+
+    /**
+     * Keeps the selector of the read-write Service, with which the coordinator excludes failed
+     * pools.
+     */
+    public static void keepFrom(Service existing, Service wanted) {
+        Map<String, String> selector = existing.getSpec().getSelector();
+        if (selector.entrySet().containsAll(wanted.getSpec().getSelector().entrySet())) {
+            wanted.getSpec().setSelector(selector);
+        }
+    }
+
+    /** Applies an entry of {@code spec.services}. */
+    private static Service exposed(Blueprint blueprint, String field, ServiceBuilder service) {
+        BatonClusterSpec.Exposure exposure = blueprint.spec().services().get(field);
+        return exposure == null
+                ? service.build()
+                : service.editMetadata()
+                        .addToAnnotations(
+                                PodSettings.checked(
+                                        "spec.services." + field + ".annotations",
+                                        exposure.annotations()))
+                        .endMetadata()
+                        .editSpec()
+                        .withType(exposure.type())
+                        .withLoadBalancerSourceRanges(exposure.loadBalancerSourceRanges())
+                        .endSpec()
+                        .build();
     }
 
     private static ServiceBuilder pools(Blueprint blueprint, String name) {

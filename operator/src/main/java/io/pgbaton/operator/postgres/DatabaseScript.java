@@ -27,6 +27,12 @@ public final class DatabaseScript {
      */
     private static final String MARK = "declared in the BatonCluster resource";
 
+    /**
+     * The comment with which k8s/images/pgbaton-initialize marks the database that an import will
+     * replace.
+     */
+    private static final String PLACEHOLDER = "waiting for spec.import";
+
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
 
     /**
@@ -66,8 +72,10 @@ public final class DatabaseScript {
      * @param passwords the password of each role that can log in
      * @param salt a text that is constant for the cluster, so that an unchanged password gives an
      *     unchanged script
+     * @param importing whether the pods have the files of an import
      */
-    public static String of(BatonClusterSpec spec, Map<String, String> passwords, String salt) {
+    public static String of(
+            BatonClusterSpec spec, Map<String, String> passwords, String salt, boolean importing) {
         List<Role> roles = DeclaredRoles.of(spec).all();
         Map<String, Database> databases = new LinkedHashMap<>();
         databases.put(spec.database(), new Database(spec.database(), Roles.APPLICATION, List.of()));
@@ -92,6 +100,17 @@ select format('alter role %%I nologin', rolname) from pg_roles
                                                         name(role.name()))));
         script.append("commit;\n");
         databases.values().forEach(database -> script.append(database(database)));
+        if (!importing) {
+            script.append(
+"""
+do $$ begin
+  if exists (select from pg_database where datname = '%s' and shobj_description(oid, 'pg_database') = '%s') then
+    raise 'the import is incomplete; add spec.import again';
+  end if;
+end $$;
+"""
+                            .formatted(name(spec.database()), PLACEHOLDER));
+        }
         // Extensions come last, because they are the most likely to fail.
         databases.values().stream()
                 .filter(database -> !database.extensions().isEmpty())
@@ -132,26 +151,35 @@ select format('alter role %%I nologin', rolname) from pg_roles
         return
 """
 select 'create role "%1$s"' where to_regrole('"%1$s"') is null \\gexec
-alter role "%1$s" nosuperuser %2$s connection limit %3$d;
+alter role "%1$s" %2$s connection limit %3$d;
 comment on role "%1$s" is '%4$s';
 select format('revoke %%s from "%1$s"', roleid::regrole) from pg_auth_members
  where member = '"%1$s"'::regrole and pg_get_userbyid(roleid) <> all ('{%5$s}') \\gexec
 """
                 .formatted(
                         name(role.name()),
-                        login,
+                        attribute("superuser", role.superuser())
+                                + attribute("createdb", role.createdb())
+                                + attribute("createrole", role.createrole())
+                                + attribute("replication", role.replication())
+                                + login,
                         role.connectionLimit(),
                         MARK,
                         quoted(role.memberOf().stream()));
+    }
+
+    private static String attribute(String name, @Nullable Boolean granted) {
+        return granted == null ? "" : (granted ? "" : "no") + name + " ";
     }
 
     private static String database(Database database) {
         return
 """
 select 'create database "%1$s" template template0' where not exists (select from pg_database where datname = '%1$s') \\gexec
-alter database "%1$s" owner to "%2$s";
+select 'alter database "%1$s" owner to "%2$s"' from pg_database
+ where datname = '%1$s' and shobj_description(oid, 'pg_database') is distinct from '%3$s' \\gexec
 """
-                .formatted(name(database.name()), name(database.owner()));
+                .formatted(name(database.name()), name(database.owner()), PLACEHOLDER);
     }
 
     private static String extensions(Database database) {

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The roles of a resource, including the role app, which every cluster has. */
+/**
+ * The roles of a resource, including the role app, which every cluster has, and that of the
+ * exporter.
+ */
 public record DeclaredRoles(List<Role> all) {
 
     /** The predefined roles that give no access to the server's files, programs or network. */
@@ -35,7 +38,7 @@ public record DeclaredRoles(List<Role> all) {
      */
     public static DeclaredRoles of(BatonClusterSpec spec) {
         Map<String, Role> roles = new LinkedHashMap<>();
-        roles.put(Roles.APPLICATION, new Role(Roles.APPLICATION, true, -1, List.of(), null));
+        roles.put(Roles.APPLICATION, Role.plain(Roles.APPLICATION, List.of()));
         spec.roles().forEach(role -> roles.put(role.name(), role));
         for (Role role : roles.values()) {
             if (RESERVED.matcher(role.name()).matches()) {
@@ -48,14 +51,13 @@ public record DeclaredRoles(List<Role> all) {
                         "spec.roles",
                         role.name() + " would be a member of itself; correct memberOf");
             }
-            for (String group : role.memberOf()) {
-                if (!roles.containsKey(group) && !PREDEFINED.contains(group)) {
-                    throw NotAccepted.invalid(
-                            "spec.roles",
-                            "%s cannot be a member of %s; name a declared role, or one of %s"
-                                    .formatted(role.name(), group, String.join(", ", PREDEFINED)));
-                }
+            if (role.superuser() && role.name().equals(Roles.APPLICATION)) {
+                throw NotAccepted.invalid(
+                        "spec.roles",
+                        "app cannot be a superuser, because the pools know its password; declare another role");
             }
+            role.memberOf()
+                    .forEach(group -> requireUsableGroup(role, group, roles, spec.postgres()));
         }
         for (BatonClusterSpec.Database database : spec.databases()) {
             if (!roles.containsKey(database.owner())) {
@@ -65,7 +67,44 @@ public record DeclaredRoles(List<Role> all) {
                                 .formatted(database.owner(), database.name()));
             }
         }
+        if (spec.metrics()) {
+            roles.put(Roles.EXPORTER, Role.plain(Roles.EXPORTER, List.of("pg_monitor")));
+        }
         return new DeclaredRoles(List.copyOf(roles.values()));
+    }
+
+    private static void requireUsableGroup(
+            Role role, String name, Map<String, Role> roles, int version) {
+        Role group = roles.get(name);
+        String problem;
+        if (group == null && !PREDEFINED.contains(name)) {
+            problem = "name a declared role, or one of " + String.join(", ", PREDEFINED);
+        } else if (group != null && group.superuser() && !role.superuser()) {
+            problem = "it could become that superuser, so declare it with superuser: true";
+        } else if (name.equals("pg_maintain") && version < 17) {
+            problem = "that role needs PostgreSQL 17 or later";
+        } else {
+            return;
+        }
+        throw NotAccepted.invalid(
+                "spec.roles",
+                "%s cannot be a member of %s; %s".formatted(role.name(), name, problem));
+    }
+
+    /** Returns whether the pools know a role and its password. */
+    public static boolean isPooled(Role role) {
+        return !role.superuser() && !role.name().equals(Roles.EXPORTER);
+    }
+
+    /** Returns the owner of {@code spec.database}. */
+    public Role ownerOf(BatonClusterSpec spec) {
+        String owner =
+                spec.databases().stream()
+                        .filter(database -> database.name().equals(spec.database()))
+                        .map(BatonClusterSpec.Database::owner)
+                        .findAny()
+                        .orElse(Roles.APPLICATION);
+        return all.stream().filter(role -> role.name().equals(owner)).findAny().orElseThrow();
     }
 
     /** Returns the roles of which a role is a direct or indirect member. */

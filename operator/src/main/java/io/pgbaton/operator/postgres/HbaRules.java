@@ -1,6 +1,7 @@
 package io.pgbaton.operator.postgres;
 
 import io.pgbaton.operator.resource.BatonClusterSpec;
+import io.pgbaton.operator.resource.BatonClusterSpec.Role;
 import io.pgbaton.operator.resource.NotAccepted;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Writes pg_hba.conf. A server does not start with an invalid file, so only a subset of the syntax
@@ -21,6 +23,9 @@ public final class HbaRules {
             Pattern.compile(
                     "((?:(?:0|[1-9]\\d*)\\.){3}(?:0|[1-9]\\d*)|\\p{XDigit}{0,4}(?::\\p{XDigit}{0,4})+)/(\\d{1,3})");
 
+    /** The database that k8s/images/pgbaton-import fills, and renames at the end. */
+    public static final String IMPORT_DATABASE = "pgbaton_import";
+
     private HbaRules() {}
 
     /**
@@ -28,19 +33,32 @@ public final class HbaRules {
      * resource's rules do not affect them.
      *
      * @param base the file of the kustomize manifests
+     * @param upgrading whether the sides of a major upgrade must be able to subscribe to each other
      * @throws NotAccepted if a rule is invalid
      */
-    public static String file(String base, BatonClusterSpec spec) {
+    public static String file(String base, BatonClusterSpec spec, boolean upgrading) {
+        DeclaredRoles roles = DeclaredRoles.of(spec);
         List<String> lines =
                 new ArrayList<>(
                         base.lines()
                                 .filter(line -> !line.contains(" " + Roles.APPLICATION + " "))
                                 .toList());
+        if (upgrading) {
+            lines.add("hostssl all " + Roles.REPLICATION + " all scram-sha-256");
+        }
         lines.add(
                 "host all,replication postgres,%s,%s,%s all reject"
                         .formatted(Roles.CONTROL, Roles.MONITOR, Roles.REPLICATION));
+        if (spec.metrics()) {
+            lines.add("hostssl postgres " + Roles.EXPORTER + " 127.0.0.1/32 scram-sha-256");
+            lines.add("host all " + Roles.EXPORTER + " all reject");
+        }
+        if (spec.importFrom() != null) {
+            lines.add("hostssl " + IMPORT_DATABASE + " all 127.0.0.1/32 scram-sha-256");
+            lines.add("host " + IMPORT_DATABASE + " all all reject");
+        }
         // A member of pg_write_all_data could change pgbaton's tables in this database.
-        lines.add("host postgres all all reject");
+        lines.add("host postgres " + exceptSuperusers(roles) + " all reject");
         for (String rule : spec.pgHba()) {
             List<String> fields = List.of(rule.strip().split("\\h+", -1));
             Optional<String> problem = problem(fields);
@@ -49,11 +67,20 @@ public final class HbaRules {
             }
             lines.add(String.join(" ", fields));
         }
-        DeclaredRoles.of(spec)
-                .logins()
+        roles.logins().stream()
+                .filter(role -> !role.name().equals(Roles.EXPORTER))
                 .forEach(
                         role -> lines.add("hostssl all \"" + role.name() + "\" all scram-sha-256"));
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String exceptSuperusers(DeclaredRoles roles) {
+        return roles.logins().stream().noneMatch(Role::superuser)
+                ? "all"
+                : roles.all().stream()
+                        .filter(role -> !role.superuser())
+                        .map(role -> '"' + role.name() + '"')
+                        .collect(Collectors.joining(","));
     }
 
     private static Optional<String> problem(List<String> fields) {

@@ -13,6 +13,9 @@ public final class Roles {
     public static final String REPLICATION = "pgbaton_repl";
     public static final String APPLICATION = "app";
 
+    /** The role of the metrics exporter. It is optional, so it is created like a declared role. */
+    public static final String EXPORTER = "pgbaton_exporter";
+
     /** The user of PgBouncer's admin console, which is no role in PostgreSQL. */
     public static final String POOL_ADMIN = "pgbaton_pool";
 

@@ -1,6 +1,7 @@
 package io.pgbaton.operator.resource;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import java.util.List;
@@ -14,9 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param durability the section of the cluster file with this name, as are {@code parameters},
  *     {@code failover} and {@code reads}
+ * @param affinity the pods' affinity, which the API server does not validate in this resource
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record BatonClusterSpec(
+        int postgres,
         int nodes,
         int pools,
         String database,
@@ -29,12 +32,22 @@ public record BatonClusterSpec(
         List<Role> roles,
         @Nullable BackupSpec backup,
         @Nullable RestoreSpec restore,
+        @JsonProperty("import") @Nullable ImportSpec importFrom,
+        PgBouncer pgbouncer,
+        Map<String, Exposure> services,
+        List<String> certificateNames,
+        boolean metrics,
         Map<String, Object> durability,
         Map<String, Object> failover,
         Map<String, Object> reads,
         List<String> allowedDifferences,
         Map<String, String> nodeSelector,
-        List<Toleration> tolerations) {
+        List<Toleration> tolerations,
+        Map<String, Object> affinity,
+        @Nullable String priorityClassName,
+        @Nullable String serviceAccountName,
+        Map<String, String> podLabels,
+        Map<String, String> podAnnotations) {
 
     /**
      * The largest number of nodes, and of pools. The certificates name that many, so that scaling
@@ -55,7 +68,7 @@ public record BatonClusterSpec(
     public record Database(String name, String owner, List<String> extensions) {}
 
     /**
-     * A role that is not a superuser.
+     * A role. An attribute that is null is left as it is in the database.
      *
      * @param passwordSecret the Secret whose key {@code password} has the password; null for a
      *     generated one
@@ -66,7 +79,27 @@ public record BatonClusterSpec(
             boolean login,
             int connectionLimit,
             List<String> memberOf,
-            @Nullable String passwordSecret) {}
+            @Nullable String passwordSecret,
+            boolean superuser,
+            @Nullable Boolean createdb,
+            @Nullable Boolean createrole,
+            @Nullable Boolean replication) {
+
+        /** Returns a role that can log in, and has no further attributes. */
+        public static Role plain(String name, List<String> memberOf) {
+            return new Role(name, true, -1, memberOf, null, false, null, null, null);
+        }
+    }
+
+    /** The settings of PgBouncer that do not affect a failover. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record PgBouncer(
+            String poolMode, int poolSize, int maxClientConnections, int maxDatabaseConnections) {}
+
+    /** How one of the Services for clients is exposed. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Exposure(
+            String type, Map<String, String> annotations, List<String> loadBalancerSourceRanges) {}
 
     /** Returns the names of all databases, beginning with {@code database}. */
     public List<String> databaseNames() {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record BatonClusterStatus(
         long observedGeneration,
         String clusterName,
+        @Nullable Integer postgres,
         String readyNodes,
         @Nullable String primary,
         String failover,

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster what {@code pgbaton status} would show; null if etcd is unavailable or the cluster
  *     is not declared
+ * @param version the major version that serves clients; null if it is unknown
+ * @param importing why the data is incomplete; null unless an import is pending
  * @param unavailable why {@code cluster} is null
  * @param placement why the loss of the primary's host or zone may prevent a failover; null if it
  *     would not
@@ -17,6 +19,8 @@ public record Observation(
         PodGroup nodes,
         PodGroup pools,
         @Nullable ClusterStatus cluster,
+        @Nullable Integer version,
+        @Nullable Finding importing,
         Finding unavailable,
         Finding progressing,
         Finding configured,
@@ -30,6 +34,8 @@ public record Observation(
                 accepted,
                 nodes,
                 pools,
+                null,
+                null,
                 null,
                 why,
                 why,

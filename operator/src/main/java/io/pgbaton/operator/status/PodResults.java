@@ -25,16 +25,26 @@ public record PodResults(List<Pod> pods, PodGroup nodes, Map<String, PodReport> 
     private static final int NOT_INITIALIZED = 78;
 
     /**
+     * The exit status with which k8s/images/pgbaton-postgres refuses an image or data of another
+     * major version.
+     */
+    private static final int WRONG_VERSION = 79;
+
+    /**
      * Returns why a pod's last attempt to create the database has failed, unless it has become
      * ready since.
      */
     public static Optional<String> initializationError(Pod pod) {
+        return lastError(pod, NOT_INITIALIZED);
+    }
+
+    private static Optional<String> lastError(Pod pod, int exitStatus) {
         return pod.getStatus().getContainerStatuses().stream()
                 .filter(container -> !container.getReady())
                 .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
                 .filter(Objects::nonNull)
                 .map(ContainerState::getTerminated)
-                .filter(ended -> ended != null && ended.getExitCode() == NOT_INITIALIZED)
+                .filter(ended -> ended != null && ended.getExitCode() == exitStatus)
                 .map(ContainerStateTerminated::getMessage)
                 .filter(Objects::nonNull)
                 .map(String::strip)
@@ -71,6 +81,12 @@ public record PodResults(List<Pod> pods, PodGroup nodes, Map<String, PodReport> 
                 .flatMap(pod -> initializationError(pod).stream())
                 .findFirst()
                 .map(error -> Finding.no("NotInitialized", error))
+                .or(
+                        () ->
+                                pods.stream()
+                                        .flatMap(pod -> lastError(pod, WRONG_VERSION).stream())
+                                        .findFirst()
+                                        .map(error -> Finding.no("WrongVersion", error)))
                 .or(() -> rejectedSettings().map(error -> Finding.no("SettingsRejected", error)))
                 .orElseGet(() -> databases(version));
     }

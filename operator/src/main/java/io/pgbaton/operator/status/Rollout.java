@@ -5,15 +5,13 @@ import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.operations.status.ClusterStatus;
-import io.pgbaton.operator.objects.Names;
+import io.pgbaton.operator.objects.Blueprint;
 import io.pgbaton.operator.postgres.ExtensionSettings;
-import io.pgbaton.operator.resource.BatonCluster;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +67,9 @@ public record Rollout(
             ClusterStatus status,
             PodResults results,
             PodGroup pools,
-            BatonCluster resource,
+            Blueprint blueprint,
             @Nullable String misplaced) {
-        List<String> kept =
-                IntStream.range(0, resource.getSpec().nodes())
-                        .mapToObj(Names.of(resource)::node)
-                        .toList();
+        List<String> kept = blueprint.sides().active().nodes(blueprint.spec().nodes());
         Topology topology = status.topology();
         ParameterReport parameters = status.parameters();
         List<String> pending = pendingParameters(status);
@@ -92,7 +87,7 @@ public record Rollout(
                                                         node.pendingRestart(), Parameters.LIMITS)),
                 parameters != null
                         ? reachedAllToRestart(parameters, results.nodes())
-                        : ExtensionSettings.others(resource.getSpec().parameters()).isEmpty(),
+                        : ExtensionSettings.others(blueprint.spec().parameters()).isEmpty(),
                 kept,
                 misplaced);
     }

@@ -44,16 +44,16 @@ public record StatusReport(Observation seen) {
     public BatonClusterStatus forResource(BatonCluster resource, Instant now) {
         long generation = resource.getMetadata().getGeneration();
         Optional<BatonClusterStatus> before = Optional.ofNullable(resource.getStatus());
-        Finding healthy = ofCluster(this::healthy);
+        Finding healthy = unlessImporting(ofCluster(this::healthy));
         Finding failover = ofCluster(this::failoverPossible);
         Map<String, Finding> findings = new LinkedHashMap<>();
         findings.put(ACCEPTED, seen.accepted());
         findings.put(CONFIGURED, seen.configured());
-        findings.put(READY, ofCluster(this::ready));
+        findings.put(READY, unlessImporting(ofCluster(this::ready)));
         findings.put(HEALTHY, healthy);
         findings.put(FAILOVER_POSSIBLE, failover);
         findings.put(BACKED_UP, seen.backups().condition());
-        findings.put(PROGRESSING, seen.progressing());
+        findings.put(PROGRESSING, progressing());
         findings.put(RESTART_PENDING, ofCluster(this::restartPending));
         List<Condition> conditions = new ArrayList<>();
         findings.forEach(
@@ -74,6 +74,7 @@ public record StatusReport(Observation seen) {
         return new BatonClusterStatus(
                 generation,
                 Names.of(resource).cluster(),
+                seen.version(),
                 seen.nodes().names(PodGroup.Member::ready).size()
                         + "/"
                         + resource.getSpec().nodes(),
@@ -106,6 +107,20 @@ public record StatusReport(Observation seen) {
             return seen.progressing();
         }
         return healthy.isTrue() && !seen.configured().isTrue() ? seen.configured() : healthy;
+    }
+
+    private Finding unlessImporting(Finding found) {
+        Finding importing = seen.importing();
+        return importing != null && found.isTrue() ? importing : found;
+    }
+
+    private Finding progressing() {
+        Finding importing = seen.importing();
+        return importing != null
+                        && importing.reason().equals(ImportStatus.IMPORTING)
+                        && seen.progressing().isFalse()
+                ? Finding.yes(importing.reason(), importing.message())
+                : seen.progressing();
     }
 
     private Finding ofCluster(Function<ClusterStatus, Finding> condition) {

@@ -82,10 +82,8 @@ class UnsafeEditsTest {
     }
 
     private static ClusterSpec spec(String fields) {
-        return ClusterFile.read(
-                        ClusterFileText.of(
-                                new Blueprint(Resources.orders(fields), Resources.INSTALLATION)),
-                        "test")
+        Blueprint blueprint = new Blueprint(Resources.orders(fields), Resources.INSTALLATION);
+        return ClusterFile.read(ClusterFileText.of(blueprint, blueprint.sides().active()), "test")
                 .spec();
     }
 }

@@ -31,8 +31,9 @@ class RepositoryFilesTest {
         assertThat(files.get("pgbackrest.conf"))
                 .contains(
                         "repo1-path=/eu/prod/shop/orders/pgbackrest\n",
-                        "tls-server-auth=shop-orders-644f7b8c.backups=db\n");
+                        "tls-server-auth=shop-orders-644f7b8c.backups=*\n");
         assertThat(files.get("wal-g.json")).contains("\"s3://backups/eu/prod/shop/orders/wal-g\"");
+        assertThat(files.get("wal-g-18.json")).contains("/orders/wal-g-18\"");
     }
 
     @ParameterizedTest
@@ -57,6 +58,29 @@ class RepositoryFilesTest {
                 .extracting("repository")
                 .asString()
                 .startsWith("/run/secrets/setup/" + engine);
+    }
+
+    @Test
+    void shouldWriteNoAccessKeyForAWebIdentity() {
+        // When
+        Map<String, String> files =
+                RepositoryFiles.own(
+                        ORDERS,
+                        new Bucket(
+                                "s3",
+                                Map.of(
+                                        "endpoint",
+                                        "s3.example",
+                                        "bucket",
+                                        "backups",
+                                        "key-type",
+                                        "web-id")));
+
+        // Then
+        assertThat(files.get("pgbackrest.conf"))
+                .contains("repo1-s3-key-type=web-id\n")
+                .doesNotContain("repo1-s3-key=");
+        assertThat(files.get("wal-g.json")).doesNotContain("ACCESS_KEY");
     }
 
     @Test

@@ -32,6 +32,8 @@ roles: [{ name: a, memberOf: [postgres] }]                  | cannot be a member
 roles: [{ name: a, memberOf: [pgbaton] }]                   | cannot be a member
 roles: [{ name: a, memberOf: [pg_execute_server_program] }] | cannot be a member
 roles: [{ name: a" superuser }]                             | not a valid name
+                    roles: [{ name: app, superuser: true }]                     | cannot be a superuser
+                    postgres: 16, roles: [{ name: a, memberOf: [pg_maintain] }] | needs PostgreSQL 17
 databases: [{ name: a, owner: missing }]                    | is not declared
 databases: [{ name: a, extensions: [b"; drop] }]            | not a valid name
 """)
@@ -39,6 +41,27 @@ databases: [{ name: a, extensions: [b"; drop] }]            | not a valid name
         assertThatThrownBy(() -> script(fields, "secret"))
                 .isInstanceOf(NotAccepted.class)
                 .hasMessageContaining(problem);
+    }
+
+    @Test
+    void shouldChangeOnlyTheAttributesThatAreSet() {
+        assertThat(
+                        script(
+                                "roles: [{ name: a, superuser: true, createdb: true, replication: false }]",
+                                "secret"))
+                .contains(
+                        "alter role \"app\" nosuperuser login",
+                        "alter role \"a\" superuser createdb noreplication nologin");
+    }
+
+    @Test
+    void shouldRefuseAPooledMemberOfASuperuser() {
+        assertThatThrownBy(
+                        () ->
+                                script(
+                                        "roles: [{ name: a, superuser: true }, { name: app, memberOf: [a] }]",
+                                        "secret"))
+                .hasMessageContaining("could become that superuser");
     }
 
     @Test
@@ -53,6 +76,6 @@ databases: [{ name: a, extensions: [b"; drop] }]            | not a valid name
 
     private static String script(String fields, String password) {
         return DatabaseScript.of(
-                Resources.orders(fields).getSpec(), Map.of("app", password), "salt");
+                Resources.orders(fields).getSpec(), Map.of("app", password), "salt", false);
     }
 }

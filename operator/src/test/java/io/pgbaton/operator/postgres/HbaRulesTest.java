@@ -22,7 +22,8 @@ class HbaRulesTest {
                         BASE,
                         Resources.orders(
                                         "roles: [{ name: all }, { name: readers, login: false }], pgHba: [\" host\\ta,b  +readers fd00::/8 reject\\r\\n\"]")
-                                .getSpec());
+                                .getSpec(),
+                        false);
 
         // Then
         assertThat(file.lines())
@@ -33,6 +34,24 @@ class HbaRulesTest {
                         "host a,b +readers fd00::/8 reject",
                         "hostssl all \"app\" all scram-sha-256",
                         "hostssl all \"all\" all scram-sha-256");
+    }
+
+    @Test
+    void shouldAdmitOnlySuperusersAndTheExporterToTheDatabasePostgres() {
+        assertThat(
+                        HbaRules.file(
+                                        BASE,
+                                        Resources.orders(
+                                                        "metrics: true, roles: [{ name: dba, superuser: true }]")
+                                                .getSpec(),
+                                        false)
+                                .lines())
+                .endsWith(
+                        "hostssl postgres pgbaton_exporter 127.0.0.1/32 scram-sha-256",
+                        "host all pgbaton_exporter all reject",
+                        "host postgres \"app\",\"pgbaton_exporter\" all reject",
+                        "hostssl all \"app\" all scram-sha-256",
+                        "hostssl all \"dba\" all scram-sha-256");
     }
 
     @ParameterizedTest
@@ -59,7 +78,8 @@ class HbaRulesTest {
                         () ->
                                 HbaRules.file(
                                         BASE,
-                                        Resources.orders("pgHba: [\"" + rule + "\"]").getSpec()))
+                                        Resources.orders("pgHba: [\"" + rule + "\"]").getSpec(),
+                                        false))
                 .isInstanceOf(NotAccepted.class)
                 .hasMessageStartingWith("spec.pgHba: ");
     }

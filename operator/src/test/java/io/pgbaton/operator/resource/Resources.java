@@ -26,7 +26,8 @@ public final class Resources {
                     "IfNotPresent",
                     List.of(),
                     List.of("https://etcd:2379"),
-                    false);
+                    false,
+                    List.of());
 
     private static final YAMLMapper YAML = new YAMLMapper();
 

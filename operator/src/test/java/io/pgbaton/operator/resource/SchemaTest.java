@@ -2,11 +2,13 @@ package io.pgbaton.operator.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.RecordComponent;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.operator.objects.Side;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,11 +20,7 @@ class SchemaTest {
     @Test
     void shouldDescribeTheFieldsOfTheRecords() {
         assertThat(fields("/properties/spec"))
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(
-                                        components(BatonClusterSpec.class).stream(),
-                                        Stream.of("postgres"))
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(components(BatonClusterSpec.class));
         Map.of(
                         "storage",
                         BatonClusterSpec.Storage.class,
@@ -35,7 +33,13 @@ class SchemaTest {
                         "backup",
                         BackupSpec.class,
                         "restore",
-                        RestoreSpec.class)
+                        RestoreSpec.class,
+                        "import",
+                        ImportSpec.class,
+                        "pgbouncer",
+                        BatonClusterSpec.PgBouncer.class,
+                        "services/properties/readWrite",
+                        BatonClusterSpec.Exposure.class)
                 .forEach(
                         (field, type) ->
                                 assertThat(fields("/properties/spec/properties/" + field))
@@ -45,6 +49,16 @@ class SchemaTest {
         assertThat(fields("/properties/status/properties/conditions/items"))
                 .containsExactlyInAnyOrderElementsOf(
                         components(BatonClusterStatus.Condition.class));
+    }
+
+    @Test
+    void shouldAllowTheVersionsThatHaveASide() {
+        assertThat(
+                        Resources.schema()
+                                .at("/properties/spec/properties/postgres/enum")
+                                .valueStream()
+                                .map(JsonNode::asInt))
+                .isEqualTo(Side.VERSIONS);
     }
 
     @Test
@@ -67,6 +81,15 @@ class SchemaTest {
     }
 
     private static List<String> components(Class<?> type) {
-        return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+        return Arrays.stream(type.getRecordComponents())
+                .map(
+                        component ->
+                                Optional.ofNullable(
+                                                component
+                                                        .getAccessor()
+                                                        .getAnnotation(JsonProperty.class))
+                                        .map(JsonProperty::value)
+                                        .orElse(component.getName()))
+                .toList();
     }
 }

@@ -23,7 +23,8 @@ status: { containerStatuses: [{ ready: false, lastState: { terminated: { exitCod
     @Test
     void shouldIgnoreAReportOnAnotherVersionOfTheScript() {
         // Given
-        PodResults results = results(false, Map.of(PodReport.DATABASES, new PodReport("v1", "")));
+        PodResults results =
+                results(false, Map.of(PodReport.DATABASES, new PodReport("v1", "", null)));
 
         // Then
         assertThat(results.condition(true, "v1").status()).isEqualTo("True");
@@ -34,16 +35,16 @@ status: { containerStatuses: [{ ready: false, lastState: { terminated: { exitCod
     @Test
     void shouldForgetRejectedSettingsWhenTheResourceOrThePodChanges() {
         assertThat(
-                        results(false, Map.of("n0", new PodReport("u1", "no such file")))
+                        results(false, Map.of("n0", new PodReport("u1", "no such file", null)))
                                 .rejectedSettings()
                                 .orElseThrow())
                 .contains("n0", "no such file");
         assertThat(
-                        results(true, Map.of("n0", new PodReport("u1", "no such file")))
+                        results(true, Map.of("n0", new PodReport("u1", "no such file", null)))
                                 .rejectedSettings())
                 .isEmpty();
         assertThat(
-                        results(false, Map.of("n0", new PodReport("u0", "no such file")))
+                        results(false, Map.of("n0", new PodReport("u0", "no such file", null)))
                                 .rejectedSettings())
                 .isEmpty();
     }

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.store.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a change that a PostgreSQL pod has made itself, because it needs a superuser. The
@@ -14,14 +15,15 @@ import java.util.stream.Collectors;
  * @param version identifies what was applied: the version of the SQL script, or the UID of the pod
  *     for its extension settings
  * @param error PostgreSQL's error; empty if the change has succeeded
+ * @param progress the state or result of an import; null for the other subjects
  */
-public record PodReport(String version, String error) {
+public record PodReport(String version, String error, @Nullable String progress) {
 
-    /**
-     * The subject of the primary's report on databases and roles. The other subjects are node
-     * names.
-     */
+    /** The subjects of the primary's reports. The other subjects are node names. */
     public static final String DATABASES = "databases";
+
+    public static final String IMPORT = "import";
+    public static final String UPGRADE = "upgrade";
 
     public static String prefix(String cluster) {
         return Key.clusterPrefix(cluster) + "pod-reports/";
