@@ -29,6 +29,7 @@ start_cluster() {
     ensure_toolbox
     ensure_helm
     ensure_s3_server
+    [[ $action != test ]] || add_packages "Prometheus for the tests" prometheus prometheus || say "the test of the metrics will fail without Prometheus"
     say "starting Kubernetes with three nodes (logs: /var/log/pgbaton-kube)"
     local kubeconfig
     kubeconfig=$("$kube" up 3)

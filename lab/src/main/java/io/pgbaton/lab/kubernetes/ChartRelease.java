@@ -26,7 +26,11 @@ final class ChartRelease {
 
     /** Installs the chart with its network policies, unless it is installed. */
     static void install() {
-        helm("upgrade", "--install", "--set=networkPolicies.enabled=true");
+        helm(
+                "upgrade",
+                "--install",
+                "--set=networkPolicies.enabled=true",
+                "--set=networkPolicies.metricsFrom[0].namespaceSelector.matchLabels.kubernetes\\.io/metadata\\.name=monitoring");
         SYSTEM.run("label", "namespace", SYSTEM.namespace(), RESTRICTED);
     }
 

@@ -70,6 +70,7 @@ class OperatorApiIT extends OperatorApiFixture {
                     storage: { storageClassName: fast }      | storage class cannot be changed
                     resources: { memory: 511Mi }             | at least 512Mi
                     restore: { cluster: old }                | restore.secret is required
+                    postgres: 14                             | Unsupported value
                     nodes: 1                                 | greater than or equal to 2
                     """)
     void shouldRejectInTheApiServer(String edit, String message) {
@@ -206,6 +207,9 @@ class OperatorApiIT extends OperatorApiFixture {
         assertThat(ORDERS.primary()).isEmpty();
         assertThat(setupFiles()).containsExactly("databases.sql", "parameters.sql");
     }
+
+    @Nested
+    class Fields extends OperatorFieldsTest {}
 
     @Nested
     class Placement extends OperatorPlacementTest {}

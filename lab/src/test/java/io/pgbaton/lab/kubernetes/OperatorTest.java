@@ -35,8 +35,17 @@ class OperatorTest {
     class Fleet extends OperatorFleetTest {}
 
     @Nested
+    class Import extends OperatorImportTest {}
+
+    @Nested
     class Lifecycle extends OperatorLifecycleTest {}
 
     @Nested
     class Maintenance extends OperatorMaintenanceTest {}
+
+    @Nested
+    class Settings extends OperatorSettingsTest {}
+
+    @Nested
+    class Upgrade extends OperatorUpgradeTest {}
 }
