@@ -13,9 +13,9 @@ versioned_files() {
     grep -rlE --include='*.yaml' --exclude-dir=secrets 'image: pgbaton/' k8s lab/kubernetes
 }
 
-# with_version VERSION FILE: prints the file with that version. The collection and the image tags omit the suffix -SNAPSHOT.
+# with_version VERSION FILE: prints the file with that version. The collection and the image tags omit the suffix -SNAPSHOT. Named tags are kept.
 with_version() {
-    sed -E "s,^(version: |appVersion: |.*image: pgbaton/[a-z]+:)[^ ]+\$,\1${1%-SNAPSHOT}," "$2"
+    sed -E "s,^(version: |appVersion: |.*image: pgbaton/[a-z]+:)[0-9][^ ]*\$,\1${1%-SNAPSHOT}," "$2"
 }
 
 # changelog_matches VERSION: succeeds if the first entry of the changelog is for that version. Otherwise prints the heading that it needs.
