@@ -4,6 +4,7 @@ import io.pgbaton.backup.ArchiverState;
 import io.pgbaton.backup.ArchivingRequirements;
 import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.InactiveSideArchiving;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.Backup;
@@ -34,8 +35,6 @@ import org.jboss.logging.Logger;
  * archive. Runs on its own thread, because a backup can take hours.
  */
 final class ArchiveWatch implements Runnable {
-
-    static final String ALERT = "archive-behind";
 
     private static final Logger LOG = Logger.getLogger(ArchiveWatch.class);
     private static final Duration EVERY = Duration.ofSeconds(5);
@@ -110,7 +109,11 @@ final class ArchiveWatch implements Runnable {
         if (now.hasRemotePrimary()) {
             // Only the active site archives and takes backups, so nothing here could resolve these.
             sides.clear();
-            List.of(ALERT, BackupJob.ALERT, DrillJob.ALERT, WalGapMonitor.ALERT)
+            List.of(
+                            AlertKind.ARCHIVE_BEHIND,
+                            AlertKind.BACKUP_FAILED,
+                            AlertKind.DRILL_FAILED,
+                            AlertKind.WAL_MISSING)
                     .forEach(context::clear);
             return;
         }
@@ -191,9 +194,9 @@ final class ArchiveWatch implements Runnable {
                         .sorted()
                         .toList();
         if (!troubles.isEmpty()) {
-            context.alert(ALERT, String.join("; ", troubles));
+            context.alert(AlertKind.ARCHIVE_BEHIND, String.join("; ", troubles));
         } else if (sides.values().stream().allMatch(ArchivingTracker::isHealthy)) {
-            context.clear(ALERT);
+            context.clear(AlertKind.ARCHIVE_BEHIND);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.scheduler.work;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
@@ -32,20 +33,20 @@ public record BackupContext(
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Raises a critical alert. Repeated calls publish it only once. */
-    void alert(String name, String text) {
+    void alert(AlertKind kind, String text) {
         alerts.open(
                 new AlertOpened(
                         cluster,
                         cluster,
-                        name,
+                        kind.label(),
                         Severity.CRITICAL.label(),
                         text,
-                        "backups.md#" + name,
+                        kind.runbook(),
                         clock.instant()));
     }
 
     /** Resolves the alert if it is firing. */
-    void clear(String name) {
-        alerts.clear(cluster, name, clock.instant());
+    void clear(AlertKind kind) {
+        alerts.clear(cluster, kind.label(), clock.instant());
     }
 }

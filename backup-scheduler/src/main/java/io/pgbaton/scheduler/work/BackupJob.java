@@ -7,6 +7,7 @@ import io.pgbaton.backup.DamagedPages;
 import io.pgbaton.backup.FirstCheckpoint;
 import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyServer;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.Backup;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes a backup of the current (sealed) primary into each repository. */
 final class BackupJob implements Job {
-
-    static final String ALERT = "backup-failed";
 
     private final BackupContext context;
 
@@ -68,8 +67,8 @@ final class BackupJob implements Job {
         if (trouble != null) {
             throw trouble;
         }
-        context.clear(ALERT);
-        context.clear(WalGapMonitor.ALERT);
+        context.clear(AlertKind.BACKUP_FAILED);
+        context.clear(AlertKind.WAL_MISSING);
         return run.done(context.clock().instant(), String.join(", ", taken), null);
     }
 
@@ -85,6 +84,6 @@ final class BackupJob implements Job {
         Instant now = context.clock().instant();
         context.events()
                 .accept(new BackupFailed(context.cluster(), run.author(), run.tries(), why, now));
-        context.alert(ALERT, why);
+        context.alert(AlertKind.BACKUP_FAILED, why);
     }
 }

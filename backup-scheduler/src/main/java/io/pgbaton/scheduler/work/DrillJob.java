@@ -8,6 +8,7 @@ import io.pgbaton.backup.DrillDirectory;
 import io.pgbaton.backup.Heartbeats;
 import io.pgbaton.backup.Restore;
 import io.pgbaton.backup.Restored;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -25,8 +26,6 @@ import java.util.stream.Collectors;
  * been lost, verifies the copy, and deletes it.
  */
 final class DrillJob implements Job {
-
-    static final String ALERT = "drill-failed";
 
     private final BackupContext context;
 
@@ -56,7 +55,7 @@ final class DrillJob implements Job {
                 proofs.add(proved(copy, last));
             }
         }
-        context.clear(ALERT);
+        context.clear(AlertKind.DRILL_FAILED);
         return run.done(
                 context.clock().instant(),
                 proofs.stream().map(BackupRun.DrillResult::backup).collect(Collectors.joining(", "))
@@ -88,6 +87,6 @@ final class DrillJob implements Job {
     public void reportFailure(BackupRun run, String why) {
         Instant now = context.clock().instant();
         context.events().accept(new DrillFailed(context.cluster(), why, now));
-        context.alert(ALERT, why);
+        context.alert(AlertKind.DRILL_FAILED, why);
     }
 }

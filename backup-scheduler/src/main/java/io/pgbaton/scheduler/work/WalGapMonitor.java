@@ -5,6 +5,7 @@ import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.PrimaryWalState;
 import io.pgbaton.backup.Repository;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.domain.Topology;
@@ -32,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * Runs on its own thread, because it reads every segment once.
  */
 final class WalGapMonitor implements Runnable {
-
-    static final String ALERT = "wal-missing";
 
     private static final Logger LOG = Logger.getLogger(WalGapMonitor.class);
     private static final Duration EVERY = Duration.ofMinutes(5);
@@ -106,14 +105,14 @@ final class WalGapMonitor implements Runnable {
         }
         if (gap == null) {
             suspected = null;
-            context.clear(ALERT);
+            context.clear(AlertKind.WAL_MISSING);
             return EVERY;
         }
         if (!gap.equals(suspected)) {
             suspected = gap;
             return AGAIN;
         }
-        context.alert(ALERT, gap + " until the next backup");
+        context.alert(AlertKind.WAL_MISSING, gap + " until the next backup");
         if (!gap.equals(told) && requestBackup()) {
             told = gap;
             LOG.warnf(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.backup.ArchivingPrimary;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
@@ -76,7 +77,7 @@ class ArchiveWatchTest {
         // When
         cluster.has(ArchivingPrimary.off(true));
         lookFor(Duration.ofSeconds(90));
-        cluster.context.alert(BackupJob.ALERT, "the last word");
+        cluster.context.alert(AlertKind.BACKUP_FAILED, "the last word");
 
         // Then
         assertOpened("the last word");
@@ -98,7 +99,10 @@ class ArchiveWatchTest {
         assertThat(cluster.told.getLast())
                 .isEqualTo(
                         new AlertResolved(
-                                "orders", "orders", ArchiveWatch.ALERT, ArchivingCluster.NOON));
+                                "orders",
+                                "orders",
+                                AlertKind.ARCHIVE_BEHIND.label(),
+                                ArchivingCluster.NOON));
     }
 
     /** WAL-G would overwrite the old version's WAL with the new version's. */

@@ -7,6 +7,7 @@ import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
@@ -83,7 +84,7 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
      * WAL archive for gaps continuously.
      */
     private Optional<String> walMissingAlert() {
-        return store.get(Key.alert(cluster, "wal-missing", cluster))
+        return store.get(Key.alert(cluster, AlertKind.WAL_MISSING.label(), cluster))
                 .map(Versioned::value)
                 .map(alert -> alert.text());
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
@@ -23,9 +24,6 @@ import org.jboss.logging.Logger;
 public final class EtcdDataLossMarker {
 
     private static final Logger LOG = Logger.getLogger(EtcdDataLossMarker.class);
-
-    /** The name of the alert that fires while etcd has no data for a cluster that it had before. */
-    public static final String LOST = "etcd-lost";
 
     private final Store store;
     private final String instance;
@@ -72,14 +70,22 @@ public final class EtcdDataLossMarker {
         FiringAlert alert =
                 new FiringAlert(
                         cluster,
-                        LOST,
+                        AlertKind.ETCD_LOST.label(),
                         Severity.CRITICAL,
                         "etcd has lost all data for cluster %s, whose primary was %s in epoch %s; there is no failover if the primary dies. Run pgbaton keys restore FILE, then pgbaton apply -f FILE --recover %s"
                                 .formatted(cluster, known.primary(), known.epoch(), cluster),
-                        "refusals.md#" + LOST,
+                        AlertKind.ETCD_LOST.runbook(),
                         clock.instant());
         boolean first =
-                store.commit(null, List.of(Change.create(Key.alert(cluster, LOST, cluster), alert)))
+                store.commit(
+                                null,
+                                List.of(
+                                        Change.create(
+                                                Key.alert(
+                                                        cluster,
+                                                        AlertKind.ETCD_LOST.label(),
+                                                        cluster),
+                                                alert)))
                         .isPresent();
         LOG.errorf("etcd has lost all data for a cluster cluster=%s alerted=%s", cluster, first);
     }

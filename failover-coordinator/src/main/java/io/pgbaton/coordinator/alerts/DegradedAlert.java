@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
@@ -16,7 +17,7 @@ public final class DegradedAlert {
 
     public DegradedAlert(RecoveryContext context) {
         this.asked = context.spec().durability().synchronousStandbys();
-        this.alert = Alert.ofCluster(context, "degraded");
+        this.alert = Alert.ofCluster(context, AlertKind.DEGRADED);
     }
 
     /** Raises or clears the alert. Call this method at every check of the current quorum rule. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.finding.Finding;
@@ -35,9 +36,9 @@ public final class FollowerWatch {
 
     /** Returns whether this class resolves the named alert once its cause is gone. */
     public static boolean ownsAlert(String alert) {
-        return alert.equals(MisroutedPoolAlert.ALERT)
+        return alert.equals(AlertKind.POOL_NOT_FOLLOWING.label())
                 || Arrays.stream(Finding.Kind.values())
-                        .anyMatch(kind -> kind.label().equals(alert));
+                        .anyMatch(kind -> kind.alert().label().equals(alert));
     }
 
     /** Returns the current findings about this site's components. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
@@ -21,7 +22,7 @@ public final class GrantsAlert {
 
     public GrantsAlert(RecoveryContext context) {
         this.context = context;
-        this.alert = Alert.ofCluster(context, "grants-missing");
+        this.alert = Alert.ofCluster(context, AlertKind.GRANTS_MISSING);
     }
 
     /**

@@ -114,7 +114,7 @@ final class LastingFindings {
     }
 
     private Alert alert(Subject subject) {
-        return new Alert(context, subject.name(), subject.kind().label(), Alert.PAGE);
+        return new Alert(context, subject.name(), subject.kind().alert());
     }
 
     /** Loads the firing alerts from etcd, and returns whether that succeeded. */
@@ -124,7 +124,7 @@ final class LastingFindings {
             for (Store.RawEntry entry : store.list(prefix).entries()) {
                 FiringAlert stands = store.read(entry, FiringAlert.class).value();
                 for (Finding.Kind kind : Finding.Kind.values()) {
-                    if (kind.label().equals(stands.alert())) {
+                    if (kind.alert().matches(stands)) {
                         spells.put(
                                 new Subject(kind, stands.subject()),
                                 new Spell(observed, now, true));

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 public final class MisroutedPoolAlert {
-
-    static final String ALERT = "pool-not-following";
 
     private static final Logger LOG = Logger.getLogger(MisroutedPoolAlert.class);
 
@@ -69,7 +68,7 @@ public final class MisroutedPoolAlert {
                         .get(Key.pool(context.spec().name(), pool))
                         .map(found -> found.value())
                         .orElse(null);
-        Alert alert = new Alert(context, pool, ALERT, Alert.PAGE);
+        Alert alert = new Alert(context, pool, AlertKind.POOL_NOT_FOLLOWING);
         boolean led = applied != null && applied.epoch().compareTo(topology.epoch()) >= 0;
         // Each epoch is timed separately: a pool is behind for a moment after every role change.
         Duration behind = since.track(pool, led ? null : topology.epoch());
@@ -93,7 +92,10 @@ public final class MisroutedPoolAlert {
      * resolve them.
      */
     private void clearRemoved() {
-        String prefix = Key.alertsPrefix(context.spec().name()) + ALERT + "/";
+        String prefix =
+                Key.alertsPrefix(context.spec().name())
+                        + AlertKind.POOL_NOT_FOLLOWING.label()
+                        + "/";
         var declared =
                 context.spec().pools().stream()
                         .map(ClusterSpec.Pool::name)
@@ -101,6 +103,6 @@ public final class MisroutedPoolAlert {
         store.get().list(prefix).entries().stream()
                 .map(entry -> entry.path().substring(prefix.length()))
                 .filter(pool -> !declared.contains(pool))
-                .forEach(pool -> new Alert(context, pool, ALERT, Alert.PAGE).clear());
+                .forEach(pool -> new Alert(context, pool, AlertKind.POOL_NOT_FOLLOWING).clear());
     }
 }

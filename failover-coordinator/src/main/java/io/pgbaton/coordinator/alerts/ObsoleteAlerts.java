@@ -1,14 +1,12 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
-import io.pgbaton.coordinator.adapter.EtcdDataLossMarker;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.identity.DuplicateStandbys;
-import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;
 import org.jboss.logging.Logger;
@@ -23,10 +21,11 @@ final class ObsoleteAlerts {
     private static final Logger LOG = Logger.getLogger(ObsoleteAlerts.class);
 
     /** The alerts that are normally resolved when the node is seen running as a standby. */
-    private static final List<String> OF_STANDBYS = List.of("stray-primary", "restart-needed");
+    private static final List<AlertKind> OF_STANDBYS =
+            List.of(AlertKind.STRAY_PRIMARY, AlertKind.RESTART_NEEDED);
 
-    private static final List<String> OF_ANY_NODE =
-            List.of(IdentityWatch.ALERT, DuplicateStandbys.ALERT);
+    private static final List<AlertKind> OF_ANY_NODE =
+            List.of(AlertKind.UNIDENTIFIED_SERVER, AlertKind.DUPLICATE_STANDBY);
 
     private final Store store;
     private final RecoveryContext context;
@@ -43,8 +42,8 @@ final class ObsoleteAlerts {
      */
     void clear(Topology topology) {
         // etcd has the cluster's data again.
-        Alert.ofCluster(context, EtcdDataLossMarker.LOST).clear();
-        OF_STANDBYS.forEach(name -> Alert.ofNode(context, topology.primary(), name).clear());
+        Alert.ofCluster(context, AlertKind.ETCD_LOST).clear();
+        OF_STANDBYS.forEach(kind -> Alert.ofNode(context, topology.primary(), kind).clear());
         if (!compared) {
             compareWithClusterFile();
         }
@@ -63,9 +62,9 @@ final class ObsoleteAlerts {
     }
 
     private boolean isAboutSomethingRemoved(FiringAlert alert) {
-        if (OF_STANDBYS.contains(alert.alert()) || OF_ANY_NODE.contains(alert.alert())) {
+        if (AlertKind.anyMatches(OF_STANDBYS, alert) || AlertKind.anyMatches(OF_ANY_NODE, alert)) {
             return context.spec().node(alert.subject()).isEmpty();
         }
-        return context.spec().backup() == null && alert.runbook().startsWith(Alert.BACKUPS_PAGE);
+        return context.spec().backup() == null && AlertKind.Page.BACKUPS.describes(alert);
     }
 }

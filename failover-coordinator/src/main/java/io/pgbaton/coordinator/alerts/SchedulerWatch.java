@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Store;
@@ -33,7 +34,7 @@ public final class SchedulerWatch {
         this.store = store;
         this.context = context;
         this.since = new Timers(nanos);
-        this.alert = Alert.ofBackups(context, "no-backup-scheduler");
+        this.alert = Alert.ofCluster(context, AlertKind.NO_BACKUP_SCHEDULER);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.VerdictKind;
@@ -12,8 +13,8 @@ import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,8 +29,14 @@ import java.util.function.LongSupplier;
 final class VerdictRecorder {
 
     private static final Duration LASTING = Duration.ofSeconds(1);
-    private static final Set<VerdictKind> ALERTING =
-            Set.of(VerdictKind.DISK_FULL, VerdictKind.READ_ONLY, VerdictKind.NO_LOGINS);
+    private static final Map<VerdictKind, AlertKind> ALERTS =
+            Map.of(
+                    VerdictKind.DISK_FULL,
+                    AlertKind.DISK_FULL,
+                    VerdictKind.READ_ONLY,
+                    AlertKind.READ_ONLY,
+                    VerdictKind.NO_LOGINS,
+                    AlertKind.NO_LOGINS);
 
     private final RecoveryContext context;
     private final JournalStore book;
@@ -67,10 +74,17 @@ final class VerdictRecorder {
                                 context.clock().instant(),
                                 judgement.reason());
         book.notices().verdict(next);
-        known.filter(k -> ALERTING.stream().anyMatch(k::is))
-                .ifPresent(k -> Alert.ofNode(context, k.primary(), k.verdict()).resolve());
-        if (ALERTING.contains(judged)) {
-            Alert.ofNode(context, topology.primary(), judged.label())
+        known.ifPresent(
+                k ->
+                        VerdictKind.of(k.verdict())
+                                .map(ALERTS::get)
+                                .ifPresent(
+                                        ended ->
+                                                Alert.ofNode(context, k.primary(), ended)
+                                                        .resolve()));
+        AlertKind alert = ALERTS.get(judged);
+        if (alert != null) {
+            Alert.ofNode(context, topology.primary(), alert)
                     .raise(
                             Severity.CRITICAL,
                             "%s: %s; %s"

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
@@ -11,25 +12,16 @@ import io.pgbaton.events.AlertResolved;
  * firing, changes its severity, or is resolved.
  *
  * @param subject the name of the cluster or of a node
- * @param page the runbook page, relative to docs/, with a heading that is the alert's name
  */
-public record Alert(RecoveryContext context, String subject, String name, String page) {
-
-    public static final String PAGE = "refusals.md";
-    public static final String BACKUPS_PAGE = "backups.md";
+public record Alert(RecoveryContext context, String subject, AlertKind kind) {
 
     /** Returns an alert about the cluster as a whole. */
-    public static Alert ofCluster(RecoveryContext context, String name) {
-        return new Alert(context, context.spec().name(), name, PAGE);
+    public static Alert ofCluster(RecoveryContext context, AlertKind kind) {
+        return new Alert(context, context.spec().name(), kind);
     }
 
-    /** Returns an alert about the cluster's backups. */
-    public static Alert ofBackups(RecoveryContext context, String name) {
-        return new Alert(context, context.spec().name(), name, BACKUPS_PAGE);
-    }
-
-    public static Alert ofNode(RecoveryContext context, String node, String name) {
-        return new Alert(context, node, name, PAGE);
+    public static Alert ofNode(RecoveryContext context, String node, AlertKind kind) {
+        return new Alert(context, node, kind);
     }
 
     /** Raises the alert, or updates its severity and text if it is already firing. */
@@ -39,16 +31,16 @@ public record Alert(RecoveryContext context, String subject, String name, String
                         new AlertOpened(
                                 context.spec().name(),
                                 subject,
-                                name,
+                                kind.label(),
                                 severity.label(),
                                 text,
-                                page + "#" + name,
+                                kind.runbook(),
                                 context.clock().instant()));
     }
 
     /** Clears the alert. A resolution is published only if etcd has the alert as firing. */
     public void clear() {
-        context.events().clearAlert(subject, name);
+        context.events().clearAlert(subject, kind.label());
     }
 
     /**
@@ -59,6 +51,9 @@ public record Alert(RecoveryContext context, String subject, String name, String
         context.events()
                 .publish(
                         new AlertResolved(
-                                context.spec().name(), subject, name, context.clock().instant()));
+                                context.spec().name(),
+                                subject,
+                                kind.label(),
+                                context.clock().instant()));
     }
 }

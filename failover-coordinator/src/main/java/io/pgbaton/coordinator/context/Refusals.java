@@ -90,7 +90,7 @@ public final class Refusals {
         resolve(null);
         if (mayBeFiring) {
             Arrays.stream(Veto.values())
-                    .forEach(veto -> Alert.ofCluster(context, veto.label()).clear());
+                    .forEach(veto -> Alert.ofCluster(context, veto.alert()).clear());
             mayBeFiring = false;
         }
         toldVeto = null;
@@ -105,7 +105,7 @@ public final class Refusals {
     private void alertIfPersistent(Veto veto, String reason, Instant now) {
         if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(LASTING))) {
             called = true;
-            Alert.ofCluster(context, veto.label()).raise(Severity.CRITICAL, reason);
+            Alert.ofCluster(context, veto.alert()).raise(Severity.CRITICAL, reason);
         }
     }
 
@@ -115,7 +115,7 @@ public final class Refusals {
         if (veto.command().isEmpty() || storedAlertingVeto().filter(veto::equals).isPresent()) {
             return;
         }
-        Alert.ofCluster(context, veto.label())
+        Alert.ofCluster(context, veto.alert())
                 .raise(
                         Severity.CRITICAL,
                         reason + "; to start the failover, run " + veto.command().get());
@@ -134,12 +134,11 @@ public final class Refusals {
     }
 
     private void end(String label) {
-        Alert alert = Alert.ofCluster(context, label);
-        if (storedAlertingVeto().isPresent()) {
-            alert.resolve();
-        } else {
-            alert.clear();
-        }
+        // The label may be that of a later version's veto.
+        storedAlertingVeto()
+                .ifPresentOrElse(
+                        veto -> Alert.ofCluster(context, veto.alert()).resolve(),
+                        () -> context.events().clearAlert(context.spec().name(), label));
     }
 
     /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,11 @@ public enum Veto {
      */
     public Optional<String> command() {
         return Optional.ofNullable(command);
+    }
+
+    /** Returns the alert that fires if the refusal lasts or needs an operator. */
+    public AlertKind alert() {
+        return AlertKind.valueOf(name());
     }
 
     /** Returns the veto's name in metrics, events and documentation anchors. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.identity;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -17,9 +18,6 @@ import java.util.function.LongSupplier;
  * voter's, and a failover would not find the commits that only the copy has. Used by one thread.
  */
 public final class DuplicateStandbys {
-
-    /** The name of the alert; its subject is the voter. */
-    public static final String ALERT = "duplicate-standby";
 
     /**
      * How long a duplicate must persist before the alert is raised. A WAL sender that has lost its
@@ -49,8 +47,10 @@ public final class DuplicateStandbys {
             String name = node.name();
             boolean duplicated =
                     topology.voters().contains(name) && duplicated(name, primary, evidence);
-            Alert alert = Alert.ofNode(context, name, ALERT);
-            if (since.track(name, duplicated ? ALERT : null).compareTo(ALERT_AFTER) >= 0) {
+            Alert alert = Alert.ofNode(context, name, AlertKind.DUPLICATE_STANDBY);
+            if (since.track(name, duplicated ? AlertKind.DUPLICATE_STANDBY : null)
+                            .compareTo(ALERT_AFTER)
+                    >= 0) {
                 alert.raise(
                         Severity.CRITICAL,
                         "a server other than %s streams from %s with application_name %s. Its acknowledgements count as those of %s, so a failover can lose commits. Find it in pg_stat_replication, and stop it or change its application_name"

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.identity;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
@@ -38,9 +39,6 @@ import org.jspecify.annotations.Nullable;
  * new address.
  */
 public final class IdentityWatch implements AutoCloseable {
-
-    /** The name of the alert; its subject is the node. */
-    public static final String ALERT = "unidentified-server";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -162,7 +160,7 @@ public final class IdentityWatch implements AutoCloseable {
                                 known)
                         .identify(name, () -> records.startToken(name), recovering);
         boolean moved = !known.effective(node).equals(node);
-        Alert alert = Alert.ofNode(context, name, ALERT);
+        Alert alert = Alert.ofNode(context, name, AlertKind.UNIDENTIFIED_SERVER);
         switch (result) {
             case IdentityResult.Identified identified -> {
                 if (moved
@@ -231,7 +229,7 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     private void raise(Alert alert, Severity severity, String text) {
-        if (since.track(alert.subject(), ALERT).compareTo(ALERT_AFTER) >= 0
+        if (since.track(alert.subject(), AlertKind.UNIDENTIFIED_SERVER).compareTo(ALERT_AFTER) >= 0
                 && chores.shouldContinue()) {
             alert.raise(severity, text);
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.kubernetes;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Severity;
@@ -8,7 +9,6 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.NodePods.Labels;
@@ -42,7 +42,6 @@ public final class PodLabeler implements AutoCloseable {
     private static final Duration EVERY = Duration.ofMillis(250);
     private static final Duration WHILE_IDLE = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final String ALERT = "doors-not-kept";
     private static final Labels NONE = new Labels(null, false);
 
     private final DeciderContext decider;
@@ -173,19 +172,19 @@ public final class PodLabeler implements AutoCloseable {
 
     private void tell(@Nullable String trouble) {
         if (trouble == null) {
-            since.track(ALERT, null);
-            alerts.clear(decider.cluster(), ALERT, now());
-        } else if (since.track(ALERT, true).compareTo(PATIENCE) > 0) {
+            since.track(AlertKind.DOORS_NOT_KEPT, null);
+            alerts.clear(decider.cluster(), AlertKind.DOORS_NOT_KEPT.label(), now());
+        } else if (since.track(AlertKind.DOORS_NOT_KEPT, true).compareTo(PATIENCE) > 0) {
             alerts.open(
                     new AlertOpened(
                             decider.cluster(),
                             decider.cluster(),
-                            ALERT,
+                            AlertKind.DOORS_NOT_KEPT.label(),
                             Severity.WARNING.label(),
                             "The labels of the pods cannot be updated, so Services may route to the"
                                     + " wrong node or to a failed pool: "
                                     + trouble,
-                            Alert.PAGE + "#" + ALERT,
+                            AlertKind.DOORS_NOT_KEPT.runbook(),
                             now()));
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
@@ -31,7 +32,7 @@ final class ArchiveGrant {
 
     ArchiveGrant(RecoveryContext context) {
         this.context = context;
-        this.alert = Alert.ofBackups(context, "archive-not-granted");
+        this.alert = Alert.ofCluster(context, AlertKind.ARCHIVE_NOT_GRANTED);
     }
 
     /** Returns whether the permit must be granted or checked again now. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class HeldStandbys {
 
     private static final Logger LOG = Logger.getLogger(HeldStandbys.class);
-    private static final String ALERT = "restart-needed";
 
     /**
      * The interval between comparisons of a standby that needs no further action. A repointed
@@ -129,7 +129,7 @@ final class HeldStandbys {
         boolean past = standby.end() == HeldStandbyWal.End.PAST_FORK;
         Restart before = restarts.get(node);
         if (!past) {
-            Alert.ofNode(context, node, ALERT).clear();
+            Alert.ofNode(context, node, AlertKind.RESTART_NEEDED).clear();
         }
         if (standby.operatorPaused()) {
             if (past) {
@@ -152,7 +152,7 @@ final class HeldStandbys {
     }
 
     private void alert(String node, String why) {
-        Alert.ofNode(context, node, ALERT)
+        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
                 .raise(
                         Severity.WARNING,
                         "%1$s has received WAL that the new primary does not have, and its replay is paused (%2$s). Do not resume it: stop its PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY there, and start it. It keeps its data"

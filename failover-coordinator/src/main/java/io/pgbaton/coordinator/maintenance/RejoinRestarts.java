@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
@@ -33,7 +34,6 @@ final class RejoinRestarts {
 
     private static final Logger LOG = Logger.getLogger(RejoinRestarts.class);
     private static final Duration AGAIN = Duration.ofMinutes(1);
-    private static final String ALERT = "restart-needed";
 
     private final RecoveryContext context;
     private final Timers since = new Timers(System::nanoTime);
@@ -85,7 +85,7 @@ final class RejoinRestarts {
                     // need not wait for the retry interval.
                     since.postpone(node.name(), Duration.ZERO);
                 }
-                Alert.ofNode(context, node.name(), ALERT).clear();
+                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
             } else if (state.inRecovery() && offLine.contains(node.name())) {
                 later(topology.epoch(), node, RestartReason.OFF_LINE);
             }
@@ -167,7 +167,7 @@ final class RejoinRestarts {
     }
 
     private void alert(String node, RestartReason ill, String why) {
-        Alert.ofNode(context, node, ALERT)
+        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
                 .raise(
                         Severity.WARNING,
                         "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
@@ -43,7 +44,6 @@ import org.jboss.logging.Logger;
 public final class StreamingMaintenance implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(StreamingMaintenance.class);
-    private static final String STRAY = "stray-primary";
     private static final Duration AGAIN = Duration.ofSeconds(2);
 
     /**
@@ -132,7 +132,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     void maintain(JournalStore book, Topology topology, Evidence evidence) {
         Promise promise = new Promise(topology.epoch(), book.token());
         Set<String> following = StreamingStandbys.of(context.spec(), topology, evidence);
-        following.forEach(node -> Alert.ofNode(context, node, STRAY).clear());
+        following.forEach(node -> Alert.ofNode(context, node, AlertKind.STRAY_PRIMARY).clear());
         for (ClusterSpec.Node node : context.spec().nodes()) {
             if (Relocation.mustWait(context.spec(), topology, node.name(), evidence)) {
                 continue;
@@ -248,14 +248,14 @@ public final class StreamingMaintenance implements AutoCloseable {
                 // The node is a standby by now, or this decider's term has ended.
                 return;
             }
-            Alert.ofNode(context, node, STRAY)
+            Alert.ofNode(context, node, AlertKind.STRAY_PRIMARY)
                     .raise(
                             Severity.CRITICAL,
                             node
                                     + " accepted writes although it is not the primary, and has been fenced");
         } catch (NodeException e) {
             LOG.warnf("failed to fence stray primary node=%s cause=%s", node, e.getMessage());
-            Alert.ofNode(context, node, STRAY)
+            Alert.ofNode(context, node, AlertKind.STRAY_PRIMARY)
                     .raise(
                             Severity.CRITICAL,
                             "%s accepts writes although it is not the primary, and cannot be fenced (%s): stop it, or isolate it from clients"

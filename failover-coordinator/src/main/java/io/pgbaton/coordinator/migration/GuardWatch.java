@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.migration;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
@@ -19,8 +20,6 @@ import org.jboss.logging.Logger;
  */
 final class GuardWatch {
 
-    static final String ALERT = "patroni-running";
-
     private static final Logger LOG = Logger.getLogger(GuardWatch.class);
 
     private GuardWatch() {}
@@ -35,7 +34,7 @@ final class GuardWatch {
         Migration migration = stored.value();
         PatroniKeys keys = new PatroniKeys(store, MigrationRound.patroniOf(migration));
         boolean ours = !keys.belongToOtherThan(migration.origin().system());
-        Alert alert = Alert.ofCluster(context, ALERT);
+        Alert alert = Alert.ofCluster(context, AlertKind.PATRONI_RUNNING);
         if (ours && migration.finished() && !keys.state().members().isEmpty()) {
             alert.raise(
                     Severity.CRITICAL,

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.migration;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Raises the alert {@code migration-unfinished}. */
 final class MigrationAlert {
-
-    private static final String NAME = "migration-unfinished";
 
     /** How long the cluster may be without automatic failover. */
     private static final Duration UNPROTECTED = Duration.ofSeconds(15);
@@ -34,12 +33,12 @@ final class MigrationAlert {
      */
     void update(RecoveryContext context, Migration migration, @Nullable MigrationState state) {
         // Running agents are expected during a migration.
-        Alert.ofCluster(context, GuardWatch.ALERT).clear();
-        Alert alert = Alert.ofCluster(context, NAME);
+        Alert.ofCluster(context, AlertKind.PATRONI_RUNNING).clear();
+        Alert alert = Alert.ofCluster(context, AlertKind.MIGRATION_UNFINISHED);
         String cluster = context.spec().name();
         String undo = Migration.command(cluster, ClusterSpec.Engine.PATRONI);
         boolean unprotected = !migration.phase().failsOver();
-        Duration lasted = timers.track(NAME, unprotected);
+        Duration lasted = timers.track(AlertKind.MIGRATION_UNFINISHED, unprotected);
         if (state != null
                 && needsConfirmation(migration, state)
                 && lasted.compareTo(UNPROTECTED) >= 0) {
@@ -77,7 +76,7 @@ final class MigrationAlert {
     }
 
     void clear(RecoveryContext context) {
-        timers.track(NAME, null);
-        Alert.ofCluster(context, NAME).clear();
+        timers.track(AlertKind.MIGRATION_UNFINISHED, null);
+        Alert.ofCluster(context, AlertKind.MIGRATION_UNFINISHED).clear();
     }
 }

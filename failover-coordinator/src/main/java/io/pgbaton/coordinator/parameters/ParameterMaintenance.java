@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.parameters;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Promise;
@@ -96,7 +97,7 @@ public final class ParameterMaintenance {
                                         !r.declared().isEmpty()
                                                 || !r.nodes().stream()
                                                         .allMatch(ParameterReport.Node::matches));
-        Alert alert = Alert.ofCluster(context, "parameter-drift");
+        Alert alert = Alert.ofCluster(context, AlertKind.PARAMETER_DRIFT);
         List<String> drift = report.driftLines();
         if (drift.isEmpty()) {
             alert.clear();

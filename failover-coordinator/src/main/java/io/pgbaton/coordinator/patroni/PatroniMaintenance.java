@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -72,7 +73,7 @@ final class PatroniMaintenance {
                             && evidence.state(node.name())
                                     .filter(state -> !state.inRecovery() && !state.readOnly())
                                     .isPresent();
-            Alert alert = Alert.ofNode(context, node.name(), "stray-primary");
+            Alert alert = Alert.ofNode(context, node.name(), AlertKind.STRAY_PRIMARY);
             if (stray) {
                 alert.raise(
                         Severity.CRITICAL,
@@ -90,7 +91,7 @@ final class PatroniMaintenance {
      * alert {@code no-writes} reports.
      */
     private void alertIfDegraded(Topology topology, PatroniState patroni) {
-        Alert degraded = Alert.ofCluster(context, "degraded");
+        Alert degraded = Alert.ofCluster(context, AlertKind.DEGRADED);
         boolean alone = patroni.synchronous() && !patroni.strict() && patroni.sync().isEmpty();
         Duration lasts = since.track(this, alone ? topology.epoch() : null);
         if (!alone) {

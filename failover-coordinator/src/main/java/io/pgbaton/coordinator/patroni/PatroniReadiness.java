@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -68,7 +69,7 @@ final class PatroniReadiness {
         this.api = api;
         this.usage = new RecentUsage(context.dialer(), context.spec(), nanos);
         this.since = new Timers(nanos);
-        this.alert = Alert.ofCluster(context, "not-ready");
+        this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
     }
 
     /**

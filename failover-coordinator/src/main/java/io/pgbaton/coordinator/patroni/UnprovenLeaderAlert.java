@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.patroni;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Timers;
@@ -26,7 +27,7 @@ final class UnprovenLeaderAlert {
      * @param nanos a monotonic clock
      */
     UnprovenLeaderAlert(RecoveryContext context, LongSupplier nanos) {
-        this.alert = Alert.ofCluster(context, "leader-unproven");
+        this.alert = Alert.ofCluster(context, AlertKind.LEADER_UNPROVEN);
         this.since = new Timers(nanos);
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.readiness;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -40,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  * after two without one, so that a flapping problem raises only one alert.
  */
 public final class ReadinessWatch {
-
-    private static final String ALERT = "not-ready";
 
     /** The interval between checks, each of which logs in to every node six times. */
     private static final Duration EVERY = Duration.ofMinutes(2);
@@ -154,7 +153,7 @@ public final class ReadinessWatch {
         this.context = context;
         this.nanos = nanos;
         this.reader = new FitnessReader(PATIENCE);
-        this.alert = Alert.ofCluster(context, ALERT);
+        this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
         this.last =
                 new Found(Readiness.GOOD, ReplicationLogins.NONE, nanos.getAsLong(), Duration.ZERO);
     }
@@ -162,7 +161,7 @@ public final class ReadinessWatch {
     private static boolean isFiring(DeciderContext decider) {
         return decider.cached()
                 .get()
-                .get(Key.alert(decider.cluster(), ALERT, decider.cluster()))
+                .get(Key.alert(decider.cluster(), AlertKind.NOT_READY.label(), decider.cluster()))
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.requests;
 
 import io.pgbaton.cluster.access.ScramSecret;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.RestoreProgress;
 import io.pgbaton.cluster.domain.RoleSecrets;
@@ -46,8 +47,6 @@ public final class InPlaceRestores {
      * seconds.
      */
     private static final Duration SILENT = Duration.ofSeconds(30);
-
-    private static final String ALERT = "restart-needed";
 
     private final RecoveryContext context;
     private final JournalStore book;
@@ -198,7 +197,7 @@ public final class InPlaceRestores {
         for (ClusterSpec.Node node : nodes) {
             RestoreProgress its = told.get(node.name());
             if (!awaited.contains(node.name())) {
-                Alert.ofNode(context, node.name(), ALERT).clear();
+                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
                 continue;
             }
             Duration silent = since.track(node.name(), its == null ? order.id() : its.at());
@@ -210,7 +209,7 @@ public final class InPlaceRestores {
                 // The node reports progress, so a restart that has not returned is still restoring
                 // the data.
                 troubles.remove(node.name());
-                Alert.ofNode(context, node.name(), ALERT).clear();
+                Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
             }
             waits.add(
                     node.name()
@@ -236,7 +235,7 @@ public final class InPlaceRestores {
     }
 
     private void alert(String node, String why) {
-        Alert.ofNode(context, node, ALERT)
+        Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
                 .raise(
                         Severity.CRITICAL,
                         "%s must be restarted for the in-place restore (%s): on that host, stop PostgreSQL, run pgbaton node prepare --node %1$s --data DIRECTORY, and start PostgreSQL"

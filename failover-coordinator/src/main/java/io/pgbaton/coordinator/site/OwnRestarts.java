@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.site;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -16,7 +17,6 @@ import org.jboss.logging.Logger;
  * standbys of the remote primary. Raises an alert if that fails.
  */
 final class OwnRestarts {
-    static final String ALERT = "restart-needed";
 
     private static final Logger LOG = Logger.getLogger(OwnRestarts.class);
     private static final Duration AGAIN = Duration.ofMinutes(1);
@@ -57,7 +57,7 @@ final class OwnRestarts {
     void markRejoined(String node) {
         since.postpone(node, Duration.ZERO);
         tried.remove(node);
-        Alert.ofNode(site.recovery(), node, ALERT).clear();
+        Alert.ofNode(site.recovery(), node, AlertKind.RESTART_NEEDED).clear();
     }
 
     private void later(String node, String ill, String option, Optional<String> forbidden) {
@@ -79,7 +79,10 @@ final class OwnRestarts {
                                     ill, node, trouble.orElse("none"));
                             trouble.ifPresent(
                                     why ->
-                                            Alert.ofNode(site.recovery(), node, ALERT)
+                                            Alert.ofNode(
+                                                            site.recovery(),
+                                                            node,
+                                                            AlertKind.RESTART_NEEDED)
                                                     .raise(
                                                             Severity.WARNING,
                                                             "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"

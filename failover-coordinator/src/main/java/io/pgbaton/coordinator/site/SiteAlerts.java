@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.site;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.SiteNote;
@@ -43,18 +44,19 @@ final class SiteAlerts {
      */
     private static final Duration BEHIND = Duration.ofSeconds(30);
 
-    private static final String SILENT = "site-silent";
-    private static final String LAGS = "site-behind";
-    private static final String BOTH = "two-sites-serve";
-    private static final String LOST = "site-lost-commits";
-
     /** The alerts that the coordinator keeps maintaining while this is the standby site. */
-    private static final Set<String> OF_A_FOLLOWER =
-            Set.of(SILENT, LAGS, BOTH, LOST, OwnRestarts.ALERT, "not-ready");
+    private static final Set<AlertKind> OF_A_FOLLOWER =
+            Set.of(
+                    AlertKind.SITE_SILENT,
+                    AlertKind.SITE_BEHIND,
+                    AlertKind.TWO_SITES_SERVE,
+                    AlertKind.SITE_LOST_COMMITS,
+                    AlertKind.RESTART_NEEDED,
+                    AlertKind.NOT_READY);
 
     /** The coordinator's own alerts about backups, which it checks only at the active site. */
-    private static final Set<String> OF_BACKUPS =
-            Set.of("archive-not-granted", "no-backup-scheduler");
+    private static final Set<AlertKind> OF_BACKUPS =
+            Set.of(AlertKind.ARCHIVE_NOT_GRANTED, AlertKind.NO_BACKUP_SCHEDULER);
 
     private final SiteContext site;
     private final Timers since = new Timers(System::nanoTime);
@@ -94,7 +96,7 @@ final class SiteAlerts {
         silent(report);
         behind(report, topology);
         stands(
-                LOST,
+                AlertKind.SITE_LOST_COMMITS,
                 !lost.isEmpty(),
                 Severity.WARNING,
                 "a replaced site had commits that the other site lacks: "
@@ -111,24 +113,29 @@ final class SiteAlerts {
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             FiringAlert alert = store.read(entry, FiringAlert.class).value();
             // The backup-scheduler maintains its own alerts.
-            if ((alert.runbook().startsWith(Alert.PAGE) || OF_BACKUPS.contains(alert.alert()))
-                    && !OF_A_FOLLOWER.contains(alert.alert())
+            if ((AlertKind.Page.ALERTS.describes(alert) || AlertKind.anyMatches(OF_BACKUPS, alert))
+                    && !AlertKind.anyMatches(OF_A_FOLLOWER, alert)
                     && !FollowerWatch.ownsAlert(alert.alert())) {
-                Alert.ofNode(site.recovery(), alert.subject(), alert.alert()).clear();
+                site.recovery().events().clearAlert(alert.subject(), alert.alert());
             }
         }
     }
 
     /** Resolves the alerts about sites, for a cluster that now has only one. */
     static void clearSiteAlerts(RecoveryContext context) {
-        List.of(SILENT, LAGS, BOTH, LOST).forEach(name -> Alert.ofCluster(context, name).clear());
+        List.of(
+                        AlertKind.SITE_SILENT,
+                        AlertKind.SITE_BEHIND,
+                        AlertKind.TWO_SITES_SERVE,
+                        AlertKind.SITE_LOST_COMMITS)
+                .forEach(kind -> Alert.ofCluster(context, kind).clear());
     }
 
     private void both(SiteSnapshot sight) {
         List<String> here = writing(sight.localNodes());
         List<String> there = writing(sight.remoteNodes());
         stands(
-                BOTH,
+                AlertKind.TWO_SITES_SERVE,
                 !here.isEmpty() && !there.isEmpty(),
                 Severity.CRITICAL,
                 "%s at site %s and %s at site %s both accept writes (split brain); the node with the lower epoch is being fenced; if this alert persists, stop that node"
@@ -147,13 +154,13 @@ final class SiteAlerts {
     }
 
     private void silent(SiteReport report) {
-        Duration lasts = told.track(SILENT, report.otherAnswers() ? null : true);
+        Duration lasts = told.track(AlertKind.SITE_SILENT, report.otherAnswers() ? null : true);
         if (report.otherAnswers()) {
-            Alert.ofCluster(site.recovery(), SILENT).clear();
+            Alert.ofCluster(site.recovery(), AlertKind.SITE_SILENT).clear();
         } else if (lasts.compareTo(SILENCE) >= 0) {
             boolean follows = report.role() == SiteReport.Role.FOLLOWS;
             stands(
-                    SILENT,
+                    AlertKind.SITE_SILENT,
                     true,
                     follows ? Severity.CRITICAL : Severity.WARNING,
                     "no node of site %s responds; %s%s"
@@ -170,14 +177,14 @@ final class SiteAlerts {
         boolean known = report.otherAnswers();
         List<String> nodes =
                 known ? SiteReports.describeLaggingNodes(report, site.spec(), topology) : List.of();
-        Duration lasts = told.track(LAGS, nodes.isEmpty() ? null : true);
+        Duration lasts = told.track(AlertKind.SITE_BEHIND, nodes.isEmpty() ? null : true);
         if (known && (nodes.isEmpty() || lasts.compareTo(BEHIND) >= 0)) {
             boolean whole =
                     report.standbySiteLag(report.at())
                             .filter(age -> age.compareTo(site.sites().maxLag()) <= 0)
                             .isEmpty();
             stands(
-                    LAGS,
+                    AlertKind.SITE_BEHIND,
                     !nodes.isEmpty(),
                     whole ? Severity.CRITICAL : Severity.WARNING,
                     "replication lag exceeds sites.maxLag or is unknown on: "
@@ -193,8 +200,8 @@ final class SiteAlerts {
                         + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void stands(String name, boolean stands, Severity severity, String text) {
-        Alert alert = Alert.ofCluster(site.recovery(), name);
+    private void stands(AlertKind kind, boolean stands, Severity severity, String text) {
+        Alert alert = Alert.ofCluster(site.recovery(), kind);
         if (stands) {
             alert.raise(severity, text);
         } else {

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.upgrade;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.UpgradeProgress;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
  */
 final class InactiveSideWatch {
 
-    private static final String ALERT = "upgrade-behind";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
@@ -63,7 +63,7 @@ final class InactiveSideWatch {
         this.decider = decider;
         this.context = context;
         this.since = since;
-        this.alert = Alert.ofCluster(context, ALERT);
+        this.alert = Alert.ofCluster(context, AlertKind.UPGRADE_BEHIND);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.cluster.store.Key;
@@ -161,6 +162,9 @@ class MisroutedPoolAlertTest {
         assertThat(fixture.told.getLast())
                 .isEqualTo(
                         new AlertResolved(
-                                "orders", "main", MisroutedPoolAlert.ALERT, DeciderFixture.NOW));
+                                "orders",
+                                "main",
+                                AlertKind.POOL_NOT_FOLLOWING.label(),
+                                DeciderFixture.NOW));
     }
 }

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -29,13 +30,13 @@ class ObsoleteAlertsTest {
         List.of("pg1", "pg2", "removed")
                 .forEach(
                         node -> {
-                            Alert.ofNode(before, node, "restart-needed")
+                            Alert.ofNode(before, node, AlertKind.RESTART_NEEDED)
                                     .raise(Severity.WARNING, "text");
-                            Alert.ofNode(before, node, "stray-primary")
+                            Alert.ofNode(before, node, AlertKind.STRAY_PRIMARY)
                                     .raise(Severity.CRITICAL, "text");
                         });
-        Alert.ofBackups(before, "backup-failed").raise(Severity.CRITICAL, "text");
-        Alert.ofCluster(before, "degraded").raise(Severity.WARNING, "text");
+        Alert.ofCluster(before, AlertKind.BACKUP_FAILED).raise(Severity.CRITICAL, "text");
+        Alert.ofCluster(before, AlertKind.DEGRADED).raise(Severity.WARNING, "text");
         await().until(() -> firing().size() == 8);
 
         // When

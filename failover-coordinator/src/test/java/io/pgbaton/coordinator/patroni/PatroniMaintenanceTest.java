@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.patroni;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
@@ -70,11 +71,12 @@ class PatroniMaintenanceTest {
         nanos += PatroniMaintenance.PATIENCE.toNanos();
         epoch++;
         keep();
-        Alert.ofCluster(context, "later").raise(Severity.WARNING, "alerts are stored in order");
+        Alert.ofCluster(context, AlertKind.KAFKA_AWAY)
+                .raise(Severity.WARNING, "alerts are stored in order");
 
         // Then
         await().until(() -> !fixture.told.isEmpty());
-        assertThat(((AlertOpened) fixture.told.getFirst()).alert()).isEqualTo("later");
+        assertThat(((AlertOpened) fixture.told.getFirst()).alert()).isEqualTo("kafka-away");
     }
 
     /** In strict mode writes wait, so no acknowledged commit exists only on the primary. */

@@ -1,9 +1,9 @@
 package io.pgbaton.gateway.status;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.operations.status.ClusterStatus;
-import io.pgbaton.operations.status.Headline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  */
 public final class UnknownStatus {
 
-    private static final String ALERT = Headline.STATUS_UNKNOWN;
-
     /** The maximum length of a cause, in characters. A parser's message can quote the value. */
     private static final int LONGEST_CAUSE = 400;
 
@@ -27,7 +25,7 @@ public final class UnknownStatus {
     /** Returns why the status is unknown, or empty if it is known. */
     public static Optional<String> explanation(ClusterStatus status) {
         return status.alerts().stream()
-                .filter(alert -> alert.alert().equals(ALERT))
+                .filter(alert -> alert.alert().equals(AlertKind.STATUS_UNKNOWN.label()))
                 .map(FiringAlert::text)
                 .findFirst();
     }
@@ -40,13 +38,13 @@ public final class UnknownStatus {
                         .orElse("");
         return new FiringAlert(
                 cluster,
-                ALERT,
+                AlertKind.STATUS_UNKNOWN.label(),
                 Severity.CRITICAL,
                 "The status of %s is unknown: %s"
                         .formatted(
                                 cluster,
                                 cause.substring(0, Math.min(cause.length(), LONGEST_CAUSE))),
-                "refusals.md#" + ALERT,
+                AlertKind.STATUS_UNKNOWN.runbook(),
                 since);
     }
 

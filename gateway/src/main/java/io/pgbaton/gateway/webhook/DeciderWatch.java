@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.LeaderGuard;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * detect other problems, but only the gateway can detect that they are all down.
  */
 final class DeciderWatch implements AutoCloseable {
-
-    static final String ALERT = "no-decider";
 
     /**
      * How long a cluster may be without a decider before the alert fires. An election takes less
@@ -66,7 +65,7 @@ final class DeciderWatch implements AutoCloseable {
         Instant now = clock.instant();
         if (!mirror.entriesWithPrefix(Key.decider(cluster).path()).isEmpty()) {
             missingSince.remove(cluster);
-            board.clear(cluster, ALERT, now);
+            board.clear(cluster, AlertKind.NO_DECIDER.label(), now);
         } else if (!now.isBefore(
                 missingSince
                         .computeIfAbsent(cluster, name -> now)
@@ -75,11 +74,11 @@ final class DeciderWatch implements AutoCloseable {
                     new AlertOpened(
                             cluster,
                             cluster,
-                            ALERT,
+                            AlertKind.NO_DECIDER.label(),
                             Severity.CRITICAL.label(),
                             "no failover-coordinator manages %s: a failed primary will not be replaced, and other problems go undetected; start a failover-coordinator"
                                     .formatted(cluster),
-                            "refusals.md#" + ALERT,
+                            AlertKind.NO_DECIDER.runbook(),
                             now));
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EtcdOutageAlerts implements AutoCloseable {
 
-    private static final String AWAY = "etcd-away";
-    private static final String LOST = "etcd-lost";
     private static final Set<String> FILES = Set.of("spec", "file");
     private static final Duration EVERY = Duration.ofSeconds(1);
 
@@ -139,7 +138,10 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     private boolean hasLostData(Set<String> declared) {
         return declared.isEmpty()
                 || mirror.entriesWithPrefix(Key.alertsPrefix()).stream()
-                        .anyMatch(entry -> entry.path().contains("/" + LOST + "/"));
+                        .anyMatch(
+                                entry ->
+                                        entry.path()
+                                                .contains("/" + AlertKind.ETCD_LOST.label() + "/"));
     }
 
     /**
@@ -192,7 +194,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     private FiringAlert away(Instant since) {
         return new FiringAlert(
                 "etcd",
-                AWAY,
+                AlertKind.ETCD_AWAY.label(),
                 Severity.CRITICAL,
                 "etcd is unreachable or has no quorum: no failover is possible for %s, so a failed primary will not be replaced%s; start the etcd members"
                         .formatted(
@@ -201,7 +203,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
                                         ? ""
                                         : ". Meanwhile Patroni blocks all writes to %s, unless its failsafe_mode is on"
                                                 .formatted(String.join(", ", demoted))),
-                "refusals.md#" + AWAY,
+                AlertKind.ETCD_AWAY.runbook(),
                 since);
     }
 

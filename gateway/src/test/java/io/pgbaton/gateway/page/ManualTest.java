@@ -2,6 +2,8 @@ package io.pgbaton.gateway.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.AlertKind;
+import io.pgbaton.cluster.domain.VerdictKind;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +85,34 @@ class ManualTest {
                                 assertThat(Path.of(".." + link.getPath())).exists();
                             }
                         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldDescribeEveryAlertOfTheCatalogue(AlertKind alert) {
+        assertResolves(URI.create(alert.runbook()));
+        assertResolves(URI.create("reference/alerts.md#" + alert.label()));
+    }
+
+    @Test
+    void shouldDescribeOnlyAlertsAndVerdictsThatExist() throws IOException {
+        // Given
+        List<String> known =
+                Stream.concat(
+                                Stream.of(AlertKind.values()).map(AlertKind::label),
+                                Stream.of(VerdictKind.values()).map(VerdictKind::label))
+                        .toList();
+
+        // When
+        List<String> headings =
+                Pattern.compile("(?m)^### ([a-z-]+)$")
+                        .matcher(Files.readString(DOCS.resolve("reference/alerts.md")))
+                        .results()
+                        .map(heading -> heading.group(1))
+                        .toList();
+
+        // Then
+        assertThat(headings).isNotEmpty().isSubsetOf(known);
     }
 
     @Test

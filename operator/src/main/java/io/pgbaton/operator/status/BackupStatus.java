@@ -1,5 +1,6 @@
 package io.pgbaton.operator.status;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.FiringAlert;
 import java.time.Instant;
@@ -42,7 +43,7 @@ public record BackupStatus(Finding condition, String last) {
         String last = ended == null ? "none" : ended.truncatedTo(ChronoUnit.SECONDS).toString();
         List<String> problems = new ArrayList<>();
         alerts.stream()
-                .filter(alert -> alert.runbook().startsWith("backups.md"))
+                .filter(AlertKind.Page.BACKUPS::describes)
                 .forEach(alert -> problems.add("alert " + alert.alert() + ": " + alert.text()));
         if (latest != null && latest.waiting() && latest.wasStarted()) {
             problems.add("the last attempt failed, and will be repeated: " + latest.answer());

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.operations.alerts.EtcdAlerts;
+import io.pgbaton.cluster.domain.AlertKind;
 import java.time.Duration;
 
 /**
@@ -13,39 +13,38 @@ import java.time.Duration;
  */
 public record Finding(Kind kind, String subject, boolean critical, String text) {
 
-    /** The alerts that findings can raise. Each has a heading with its name in refusals.md. */
+    /** The alerts that findings can raise. */
     public enum Kind {
-        NO_WRITES("no-writes", Duration.ofSeconds(4)),
-        WRITES_UNPROVEN("writes-unproven", Duration.ofSeconds(10)),
-        POOL_DOWN("pool-down", Duration.ofSeconds(5)),
-        POOL_SHUT("pool-shut", Duration.ofSeconds(3)),
-        POOL_PAUSED("pool-paused", Duration.ofSeconds(15)),
-        MONITOR_MISSING("monitor-missing", Duration.ofSeconds(15)),
-        MONITOR_OVERLOADED("monitor-overloaded", Duration.ofSeconds(15)),
-        NODE_SLOW("node-slow", Duration.ofSeconds(10)),
-        ETCD_MEMBER_MISSING("etcd-member-missing", Duration.ofSeconds(20)),
-        ETCD_FULL(EtcdAlerts.FULL, Duration.ofSeconds(30)),
-        ETCD_LEARNER("etcd-learner", Duration.ofSeconds(45)),
-        STANDBY_MISSING("standby-missing", Duration.ofSeconds(30)),
-        STANDBY_BEHIND("standby-behind", Duration.ofSeconds(45)),
-        NO_SUCCESSOR("no-successor", Duration.ofSeconds(40)),
-        NODE_NOT_SEEN("node-not-seen", Duration.ofSeconds(30)),
-        CONFIGURATOR_MISSING("configurator-missing", Duration.ofSeconds(20)),
-        KAFKA_AWAY("kafka-away", Duration.ofSeconds(30)),
-        GATEWAY_MISSING("gateway-missing", Duration.ofSeconds(45)),
-        COORDINATOR_MISSING("coordinator-missing", Duration.ofSeconds(45));
+        NO_WRITES(AlertKind.NO_WRITES, Duration.ofSeconds(4)),
+        WRITES_UNPROVEN(AlertKind.WRITES_UNPROVEN, Duration.ofSeconds(10)),
+        POOL_DOWN(AlertKind.POOL_DOWN, Duration.ofSeconds(5)),
+        POOL_SHUT(AlertKind.POOL_SHUT, Duration.ofSeconds(3)),
+        POOL_PAUSED(AlertKind.POOL_PAUSED, Duration.ofSeconds(15)),
+        MONITOR_MISSING(AlertKind.MONITOR_MISSING, Duration.ofSeconds(15)),
+        MONITOR_OVERLOADED(AlertKind.MONITOR_OVERLOADED, Duration.ofSeconds(15)),
+        NODE_SLOW(AlertKind.NODE_SLOW, Duration.ofSeconds(10)),
+        ETCD_MEMBER_MISSING(AlertKind.ETCD_MEMBER_MISSING, Duration.ofSeconds(20)),
+        ETCD_FULL(AlertKind.ETCD_FULL, Duration.ofSeconds(30)),
+        ETCD_LEARNER(AlertKind.ETCD_LEARNER, Duration.ofSeconds(45)),
+        STANDBY_MISSING(AlertKind.STANDBY_MISSING, Duration.ofSeconds(30)),
+        STANDBY_BEHIND(AlertKind.STANDBY_BEHIND, Duration.ofSeconds(45)),
+        NO_SUCCESSOR(AlertKind.NO_SUCCESSOR, Duration.ofSeconds(40)),
+        NODE_NOT_SEEN(AlertKind.NODE_NOT_SEEN, Duration.ofSeconds(30)),
+        CONFIGURATOR_MISSING(AlertKind.CONFIGURATOR_MISSING, Duration.ofSeconds(20)),
+        KAFKA_AWAY(AlertKind.KAFKA_AWAY, Duration.ofSeconds(30)),
+        GATEWAY_MISSING(AlertKind.GATEWAY_MISSING, Duration.ofSeconds(45)),
+        COORDINATOR_MISSING(AlertKind.COORDINATOR_MISSING, Duration.ofSeconds(45));
 
-        private final String label;
+        private final AlertKind alert;
         private final Duration patience;
 
-        Kind(String label, Duration patience) {
-            this.label = label;
+        Kind(AlertKind alert, Duration patience) {
+            this.alert = alert;
             this.patience = patience;
         }
 
-        /** Returns the alert's name. */
-        public String label() {
-            return label;
+        public AlertKind alert() {
+            return alert;
         }
 
         /**

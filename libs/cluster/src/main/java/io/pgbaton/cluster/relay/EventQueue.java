@@ -1,6 +1,7 @@
 package io.pgbaton.cluster.relay;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -27,7 +28,11 @@ public enum EventQueue {
 
     /** The alerts that a backup-scheduler raises. */
     public static final List<String> SCHEDULER_ALERTS =
-            List.of("archive-behind", "backup-failed", "drill-failed", "wal-missing");
+            List.of(
+                    AlertKind.ARCHIVE_BEHIND.label(),
+                    AlertKind.BACKUP_FAILED.label(),
+                    AlertKind.DRILL_FAILED.label(),
+                    AlertKind.WAL_MISSING.label());
 
     private final String service;
 

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.alerts;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.store.StoreMember;
@@ -16,12 +17,6 @@ import java.util.stream.Collectors;
  */
 public final class EtcdAlerts {
 
-    /** The name of the alert for an exhausted etcd space quota. */
-    public static final String FULL = "etcd-full";
-
-    /** The name of the alert for etcd members whose data differ. */
-    public static final String CORRUPT = "etcd-corrupt";
-
     private EtcdAlerts() {}
 
     /**
@@ -34,7 +29,7 @@ public final class EtcdAlerts {
         if (!corrupt.isEmpty()) {
             return Optional.of(
                     alert(
-                            CORRUPT,
+                            AlertKind.ETCD_CORRUPT,
                             "etcd rejects all requests because the data of member %s is inconsistent with the other members, so no failover is possible; replace that member, then run etcdctl alarm disarm"
                                     .formatted(corrupt),
                             since));
@@ -44,7 +39,7 @@ public final class EtcdAlerts {
                 ? Optional.empty()
                 : Optional.of(
                         alert(
-                                FULL,
+                                AlertKind.ETCD_FULL,
                                 "etcd rejects writes because member %s has exceeded its space quota, so no failover is possible and no other alerts are sent; run etcdctl compact, etcdctl defrag and etcdctl alarm disarm"
                                         .formatted(full),
                                 since));
@@ -58,7 +53,8 @@ public final class EtcdAlerts {
                 .collect(Collectors.joining(", "));
     }
 
-    private static FiringAlert alert(String name, String text, Instant since) {
-        return new FiringAlert("etcd", name, Severity.CRITICAL, text, "refusals.md#" + name, since);
+    private static FiringAlert alert(AlertKind kind, String text, Instant since) {
+        return new FiringAlert(
+                "etcd", kind.label(), Severity.CRITICAL, text, kind.runbook(), since);
     }
 }

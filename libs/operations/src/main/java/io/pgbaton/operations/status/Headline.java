@@ -1,5 +1,6 @@
 package io.pgbaton.operations.status;
 
+import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Restoration;
@@ -27,17 +28,6 @@ public record Headline(Tone tone, String text) {
 
     private static final Set<Kind> WRITABLE = Set.of(Kind.WRITABLE, Kind.STRAY_WRITABLE);
 
-    /** The name of the alert that explains why commits hang, and what to start. */
-    private static final String NO_WRITES = "no-writes";
-
-    /** The name of the alert that explains why it is unknown whether commits complete. */
-    private static final String UNPROVEN = "writes-unproven";
-
-    /**
-     * The name of the alert with which the gateway reports that it cannot read a cluster's status.
-     */
-    public static final String STATUS_UNKNOWN = "status-unknown";
-
     /** How urgently the state needs an operator's attention, most urgent first. */
     public enum Tone {
         /** An operator must act. */
@@ -55,7 +45,7 @@ public record Headline(Tone tone, String text) {
         Journal journal = status.journal();
         CurrentVerdict verdict = status.verdict();
         Suspicion suspicion = status.suspicion();
-        Optional<FiringAlert> unknown = firing(status, STATUS_UNKNOWN);
+        Optional<FiringAlert> unknown = firing(status, AlertKind.STATUS_UNKNOWN);
         if (unknown.isPresent()) {
             return new Headline(Tone.TROUBLE, unknown.get().text());
         }
@@ -88,7 +78,7 @@ public record Headline(Tone tone, String text) {
         if (topology == null) {
             return adoption(status);
         }
-        Optional<FiringAlert> waiting = firing(status, NO_WRITES);
+        Optional<FiringAlert> waiting = firing(status, AlertKind.NO_WRITES);
         if (waiting.isPresent()) {
             return new Headline(
                     Tone.TROUBLE, EventSummary.sentence(waiting.get().text(), topology.primary()));
@@ -104,7 +94,7 @@ public record Headline(Tone tone, String text) {
                     suspicion.primary()
                             + " may be down: clients are paused until that is decided.");
         }
-        Optional<FiringAlert> unproven = firing(status, UNPROVEN);
+        Optional<FiringAlert> unproven = firing(status, AlertKind.WRITES_UNPROVEN);
         if (unproven.isPresent()) {
             return new Headline(
                     Tone.WARNING, EventSummary.sentence(unproven.get().text(), topology.primary()));
@@ -140,7 +130,7 @@ public record Headline(Tone tone, String text) {
                 && status.restoration() == null
                 && unwritablePrimaryState(topology, status.nodes()).isEmpty()
                 && (verdict == null || verdict.is(VerdictKind.UNREACHABLE_FROM))
-                && status.alerts().stream().noneMatch(a -> a.alert().equals(NO_WRITES))
+                && status.alerts().stream().noneMatch(AlertKind.NO_WRITES::matches)
                 && status.nodes().stream()
                         .noneMatch(n -> n.node().equals(topology.primary()) && isDownOrUnknown(n));
     }
@@ -163,8 +153,8 @@ public record Headline(Tone tone, String text) {
         return Optional.empty();
     }
 
-    private static Optional<FiringAlert> firing(ClusterStatus status, String name) {
-        return status.alerts().stream().filter(alert -> alert.alert().equals(name)).findFirst();
+    private static Optional<FiringAlert> firing(ClusterStatus status, AlertKind kind) {
+        return status.alerts().stream().filter(kind::matches).findFirst();
     }
 
     private static String behind(ClusterStatus status, Refusal refusal) {
