@@ -21,6 +21,7 @@ import io.pgbaton.cli.node.NodeCommand;
 import io.pgbaton.cli.pod.PodReportCommand;
 import io.pgbaton.cli.pod.PodRestoreCommand;
 import io.pgbaton.cli.receivers.ReceiversCommand;
+import io.pgbaton.cli.report.ReportCommand;
 import io.pgbaton.cli.restart.RestartCommand;
 import io.pgbaton.cli.site.SiteCommand;
 import io.pgbaton.cli.status.StatusCommand;
@@ -118,6 +119,7 @@ public final class Main {
         commands.put("apply", () -> new ApplyCommand(top));
         commands.put("history", () -> new HistoryCommand(top));
         commands.put("audit", () -> new AuditCommand(top));
+        commands.put("report", () -> new ReportCommand(top));
         commands.put("switchover", () -> new SwitchoverCommand(top));
         commands.put("failover", () -> new FailoverCommand(top));
         commands.put("restart", () -> new RestartCommand(top));

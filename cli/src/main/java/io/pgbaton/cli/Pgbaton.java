@@ -262,7 +262,7 @@ public final class Pgbaton {
         if (cluster != null && clusters(store, Key.clusterPrefix(cluster)).contains(cluster)) {
             return cluster;
         }
-        List<String> known = List.copyOf(clusters(store, Key.clustersPrefix()));
+        List<String> known = clusters(store);
         if (known.isEmpty()) {
             firstAlertText(store)
                     .ifPresent(
@@ -298,6 +298,11 @@ public final class Pgbaton {
         return store.list(Key.alertsPrefix()).entries().stream()
                 .map(entry -> store.read(entry, FiringAlert.class).value().text())
                 .findFirst();
+    }
+
+    /** Returns the names of all clusters in etcd, in alphabetical order. */
+    public List<String> clusters(Store store) {
+        return List.copyOf(clusters(store, Key.clustersPrefix()));
     }
 
     private static TreeSet<String> clusters(Store store, String prefix) {

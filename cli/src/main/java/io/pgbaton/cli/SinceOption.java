@@ -5,11 +5,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The value of {@code events --since}: either an absolute time or a duration before now. */
+/** The value of {@code --since}: either an absolute time or a duration before now. */
 public sealed interface SinceOption {
 
     /** Returns the start time, given the current time. */
     Instant from(Instant now);
+
+    /** Returns the start time, but no earlier than 1970: Kafka rejects negative timestamps. */
+    default Instant forEvents(Instant now) {
+        return from(now).isBefore(Instant.EPOCH) ? Instant.EPOCH : from(now);
+    }
 
     /** An absolute start time. */
     record At(Instant time) implements SinceOption {

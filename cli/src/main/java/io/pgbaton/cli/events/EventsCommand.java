@@ -85,7 +85,7 @@ public final class EventsCommand implements Callable<Integer> {
                 topics.isEmpty()
                         ? EnumSet.complementOf(EnumSet.of(Topic.OBSERVATIONS))
                         : EnumSet.copyOf(topics);
-        Instant from = from();
+        Instant from = since.forEvents(top.external().clock().instant());
         @Nullable String cluster = top.namedCluster();
         feed.read(
                 wanted,
@@ -102,13 +102,5 @@ public final class EventsCommand implements Callable<Integer> {
                     }
                 });
         return 0;
-    }
-
-    /**
-     * Returns the start time, but no earlier than 1970, because Kafka rejects negative timestamps.
-     */
-    private Instant from() {
-        Instant from = since.from(top.external().clock().instant());
-        return from.isBefore(Instant.EPOCH) ? Instant.EPOCH : from;
     }
 }

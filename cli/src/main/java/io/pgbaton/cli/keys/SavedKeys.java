@@ -5,15 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
+import io.pgbaton.cli.PrivateFile;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.audit.AuditKeys;
-import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -65,17 +62,7 @@ record SavedKeys(
         root.put("format", FORMAT).put("saved", saved.toString());
         root.putObject("keys").setAll(values);
         root.putObject("audit").setAll(audit);
-        try {
-            Files.createFile(
-                    file,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(file, root.toPrettyString() + "\n");
-        } catch (FileAlreadyExistsException e) {
-            throw new CommandException(file + " already exists; specify a new file", e);
-        } catch (IOException e) {
-            throw new CommandException("cannot write " + file + ": " + e, e);
-        }
+        PrivateFile.create(file, root.toPrettyString() + "\n");
     }
 
     /** Reads a file and validates all of it, so that nothing is restored from an invalid file. */

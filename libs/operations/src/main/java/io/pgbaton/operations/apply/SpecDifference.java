@@ -2,12 +2,9 @@ package io.pgbaton.operations.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.cluster.spec.Quantity;
-import io.pgbaton.cluster.store.Json;
-import java.time.Duration;
+import io.pgbaton.cluster.store.SpecValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,34 +42,8 @@ final class SpecDifference {
 
     private static Map<String, String> values(ClusterSpec spec) {
         Map<String, String> values = new TreeMap<>();
-        flatten("", Json.mapper().valueToTree(spec), values);
-        duration(values, "durability.shrinkAfter", spec.durability().shrinkAfter());
-        duration(values, "failover.refusedGap", spec.failover().refusedGap());
-        duration(values, "failover.silence", spec.failover().silence());
-        duration(values, "failover.restartGrace", spec.failover().restartGrace());
-        duration(values, "failover.blockAfter", spec.failover().blockAfter());
-        duration(values, "failover.noLogins", spec.failover().noLogins());
-        duration(values, "reads.maxLag", spec.reads().maxLag());
-        if (spec.sites() != null) {
-            duration(values, "sites.maxLag", spec.sites().maxLag());
-        }
-        spec.parameters().forEach((name, value) -> values.put("parameters." + name, value));
-        command(values, "fence.timeout", spec.fence());
-        command(values, "restart.timeout", spec.restart());
+        flatten("", SpecValues.of(spec), values);
         return values;
-    }
-
-    private static void command(
-            Map<String, String> values,
-            String key,
-            ClusterSpec.@org.jspecify.annotations.Nullable Command command) {
-        if (command != null) {
-            duration(values, key, command.timeout());
-        }
-    }
-
-    private static void duration(Map<String, String> values, String key, Duration duration) {
-        values.put(key, Quantity.format(duration));
     }
 
     private static void flatten(String path, JsonNode node, Map<String, String> values) {
@@ -83,23 +54,12 @@ final class SpecDifference {
                 flatten(child(path, item.path("name").asText()), item, values);
             }
         } else {
-            String text = node.isTextual() ? toFileSyntax(node.asText()) : node.toString();
+            String text = node.isTextual() ? node.asText() : node.toString();
             values.put(path, text);
         }
     }
 
     private static String child(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
-    }
-
-    /**
-     * Converts a JSON value back to its spelling in a cluster file. JSON has paths as URIs and enum
-     * constants in upper case.
-     */
-    private static String toFileSyntax(String text) {
-        if (text.startsWith("file://")) {
-            return text.substring("file://".length());
-        }
-        return text.matches("[A-Z]+") ? text.toLowerCase(Locale.ROOT) : text;
     }
 }
