@@ -3,19 +3,17 @@ package io.pgbaton.coordinator.migration;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.cluster.domain.SynchronousNames;
 import io.pgbaton.coordinator.migration.MigrationState.OwnSetting;
 import io.pgbaton.operations.patroni.PatroniMember;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class SyncSettings {
 
     private static final String PLACEHOLDER = "pgbaton_none";
-
-    /** The forms that Patroni writes for several names: {@code 2 (a,b)} and {@code ANY 1 (a,b)}. */
-    private static final Pattern LIST =
-            Pattern.compile("(?i)(?:ANY |FIRST )?(\\d{1,4}) *\\((.*)\\)");
 
     private SyncSettings() {}
 
@@ -90,21 +84,18 @@ final class SyncSettings {
         if (!patroni.synchronous() || (patroni.sync().isEmpty() && !patroni.strict())) {
             return OwnSetting.REMOVABLE;
         }
-        Matcher list = LIST.matcher(patronisValue);
-        int count = list.matches() ? Integer.parseInt(list.group(1)) : 1;
-        Set<String> names =
-                normalized(
-                        List.of((list.matches() ? list.group(2) : patronisValue).split(",", -1)));
+        SynchronousNames value = SynchronousNames.parse(patronisValue);
         Set<String> recorded = normalized(patroni.sync());
         boolean covered =
                 recorded.isEmpty()
-                        || (recorded.containsAll(names) && count >= patroni.acknowledging());
+                        || (recorded.containsAll(normalized(value.names()))
+                                && value.needed() >= patroni.acknowledging());
         return !patronisValue.isBlank() && covered ? OwnSetting.REMOVABLE : OwnSetting.NEEDED;
     }
 
     private static Set<String> normalized(Collection<String> names) {
         return names.stream()
-                .map(name -> name.strip().replace("\"", "").toLowerCase(Locale.ROOT))
+                .map(name -> name.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
 }

@@ -3,7 +3,6 @@ package io.pgbaton.cluster.domain;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record StandbyNames(String value) {
 
-    private static final Pattern NAME = Pattern.compile("\"((?:[^\"]|\"\")*)\"");
     private static final String FENCED = "pgbaton_fenced_";
 
     /**
@@ -46,20 +44,22 @@ public record StandbyNames(String value) {
         return new StandbyNames(
                 names.stream()
                         .sorted()
-                        .map(name -> '"' + name.replace("\"", "\"\"") + '"')
+                        .map(StandbyNames::quoted)
                         .collect(Collectors.joining(", ", "ANY " + n + " (", ")")));
     }
 
     /**
      * Returns the standbys listed in this value, without pgbaton's placeholder names, which match
-     * no node.
+     * no node, and without unquoted names, which pgbaton did not write.
      */
     public Set<String> standbys() {
-        return NAME.matcher(value)
-                .results()
-                .map(name -> name.group(1).replace("\"\"", "\""))
-                .filter(name -> !name.startsWith("pgbaton_"))
+        return SynchronousNames.parse(value).names().stream()
+                .filter(name -> value.contains(quoted(name)) && !name.startsWith("pgbaton_"))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /** Returns whether a setting read from a server is exactly this value. */

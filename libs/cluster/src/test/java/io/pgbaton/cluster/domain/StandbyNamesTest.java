@@ -38,6 +38,7 @@ class StandbyNamesTest {
                 .containsExactlyInAnyOrder("pg1", "a\"b");
         assertThat(StandbyNames.UNSATISFIABLE.standbys()).isEmpty();
         assertThat(StandbyNames.EMPTY.standbys()).isEmpty();
+        assertThat(new StandbyNames("ANY 1 (pg1, *)").standbys()).isEmpty();
     }
 
     @Test

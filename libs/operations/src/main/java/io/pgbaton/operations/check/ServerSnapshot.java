@@ -1,6 +1,7 @@
 package io.pgbaton.operations.check;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.SynchronousNames;
 import io.pgbaton.operations.readiness.NodeFitness;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,7 @@ package io.pgbaton.operations.check;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.Keywords;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.SynchronousNames;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.check;
 
+import io.pgbaton.cluster.domain.SynchronousNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

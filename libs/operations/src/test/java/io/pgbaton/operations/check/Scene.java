@@ -3,6 +3,7 @@ package io.pgbaton.operations.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.access.ConnectionString;
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.SynchronousNames;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.operations.patroni.PatroniState;
 import io.pgbaton.operations.readiness.DatabaseUsage;

@@ -1,4 +1,4 @@
-package io.pgbaton.operations.check;
+package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +13,7 @@ class SynchronousNamesTest {
             value = {
                 "'' | 0 | ''",
                 "db2 | 1 | db2",
-                "DB2 , db3 | 1 | db2;db3",
+                "DB2 , db3 | 1 | DB2;db3",
                 "first_one, any2 | 1 | first_one;any2",
                 "2 (a, b, c) | 2 | a;b;c",
                 "FIRST 2(a,b) | 2 | a;b",

@@ -1,8 +1,7 @@
-package io.pgbaton.operations.check;
+package io.pgbaton.cluster.domain;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,10 +10,10 @@ import java.util.regex.Pattern;
  * (PostgreSQL manual, "Primary Server"; syncrep_gram.y).
  *
  * @param needed the number of standbys that a commit waits for
- * @param names the standby names in lower case, because matching ignores case; {@code *} matches
- *     any standby
+ * @param names the standby names, without quotes; matching ignores case, and {@code *} matches any
+ *     standby
  */
-record SynchronousNames(int needed, List<String> names) {
+public record SynchronousNames(int needed, List<String> names) {
 
     private static final String ANYBODY = "*";
 
@@ -23,7 +22,7 @@ record SynchronousNames(int needed, List<String> names) {
 
     private static final Pattern NAME = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|([^\\s,]+)");
 
-    static SynchronousNames parse(String setting) {
+    public static SynchronousNames parse(String setting) {
         Matcher counted = COUNTED.matcher(setting);
         boolean hasCount = counted.matches();
         List<String> names =
@@ -34,18 +33,18 @@ record SynchronousNames(int needed, List<String> names) {
                                         name.group(1) == null
                                                 ? name.group(2)
                                                 : name.group(1).replace("\"\"", "\""))
-                        .map(name -> name.toLowerCase(Locale.ROOT))
                         .toList();
         return new SynchronousNames(
                 hasCount ? Integer.parseInt(counted.group(1)) : Math.min(1, names.size()), names);
     }
 
-    boolean counts(String standby) {
-        return names.contains(ANYBODY) || names.contains(standby.toLowerCase(Locale.ROOT));
+    /** Returns whether a standby of this name can acknowledge commits. */
+    public boolean counts(String standby) {
+        return names.contains(ANYBODY) || names.stream().anyMatch(standby::equalsIgnoreCase);
     }
 
     /** Returns the listed standby names that are not among the given ones. */
-    List<String> namesExcept(Collection<String> present) {
+    public List<String> namesExcept(Collection<String> present) {
         return names.stream()
                 .filter(name -> !name.equals(ANYBODY))
                 .filter(name -> present.stream().noneMatch(name::equalsIgnoreCase))
