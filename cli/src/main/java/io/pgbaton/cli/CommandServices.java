@@ -7,12 +7,14 @@ import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.operations.apply.AdoptionPreview;
 import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorReport;
 import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,11 +78,8 @@ public interface CommandServices {
      * @throws CommandException if the thread is interrupted
      */
     default void sleep(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("interrupted", e);
+        if (!Wait.sleep(Duration.ofMillis(millis))) {
+            throw new CommandException("interrupted");
         }
     }
 }

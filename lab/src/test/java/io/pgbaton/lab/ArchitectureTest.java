@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -169,6 +170,25 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.vertx.pgclient..", "io.vertx.sqlclient..");
+
+    /**
+     * All sleeping goes through {@code Wait}. The recovery and the lease keep their own timing, and
+     * three loops must be woken early.
+     */
+    @ArchTest
+    static final ArchRule shouldSleepInOnePlace =
+            onlyIn("io.pgbaton.cluster.time..")
+                    .and()
+                    .haveNameNotMatching(".*\\.(Poll|EtcdLease|PeriodicTask|NodePoller|PoolHosts)")
+                    .should()
+                    .callMethodWhere(
+                            DescribedPredicate.describe(
+                                    "sleeps",
+                                    call ->
+                                            call.getTarget()
+                                                    .getFullName()
+                                                    .matches(
+                                                            "java\\..*\\.(sleep|parkNanos|parkUntil)\\(.*")));
 
     /** All HTTP requests use one client, which puts limits on responses. */
     @ArchTest

@@ -3,6 +3,7 @@ package io.pgbaton.operator;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operator.adapter.ClusterChanges;
@@ -28,7 +29,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -110,13 +110,13 @@ public class OperatorService {
                 }
                 Objects.requireNonNull(spread).advance();
                 lastFailure = "";
-                LockSupport.parkNanos(PLACEMENT.toNanos());
+                Wait.sleep(PLACEMENT);
             } catch (RuntimeException e) {
                 if (!e.toString().equals(lastFailure)) {
                     LOG.warnf("the control plane is not ready, retrying cause=%s", e.toString());
                 }
                 lastFailure = e.toString();
-                LockSupport.parkNanos(RETRY.toNanos());
+                Wait.sleep(RETRY);
             }
         }
     }

@@ -12,6 +12,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.retry.Backoff;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -76,14 +76,15 @@ final class ArchiveWatch implements Runnable {
 
     @Override
     public void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                view.get().ifPresent(this::checkIfDue);
-            } catch (RuntimeException e) {
-                LOG.errorf(e, "WAL archiving check failed cluster=%s", context.cluster());
-            }
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+        Wait.repeat(
+                EVERY,
+                () -> {
+                    try {
+                        view.get().ifPresent(this::checkIfDue);
+                    } catch (RuntimeException e) {
+                        LOG.errorf(e, "WAL archiving check failed cluster=%s", context.cluster());
+                    }
+                });
     }
 
     /**

@@ -13,14 +13,14 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.scheduler.domain.RunPlan;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -31,7 +31,7 @@ import org.jboss.logging.Logger;
 final class SchedulerTerm implements Runnable {
 
     private static final Logger LOG = Logger.getLogger(SchedulerTerm.class);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
@@ -60,18 +60,19 @@ final class SchedulerTerm implements Runnable {
     public void run() {
         LOG.infof("started managing backups cluster=%s", context.cluster());
         mirror.start();
-        while (!Thread.currentThread().isInterrupted()) {
-            try {
-                view.get().ifPresent(this::startDueRuns);
-            } catch (StoredRuns.WriteConflict | StoreUnavailable e) {
-                LOG.debugf(
-                        "will retry the schedule check cluster=%s cause=%s",
-                        context.cluster(), e.getMessage());
-            } catch (RuntimeException e) {
-                LOG.errorf(e, "backup scheduling failed cluster=%s", context.cluster());
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
+        Wait.repeat(
+                POLL_INTERVAL,
+                () -> {
+                    try {
+                        view.get().ifPresent(this::startDueRuns);
+                    } catch (StoredRuns.WriteConflict | StoreUnavailable e) {
+                        LOG.debugf(
+                                "will retry the schedule check cluster=%s cause=%s",
+                                context.cluster(), e.getMessage());
+                    } catch (RuntimeException e) {
+                        LOG.errorf(e, "backup scheduling failed cluster=%s", context.cluster());
+                    }
+                });
         mirror.close();
         LOG.infof("stopped managing backups cluster=%s", context.cluster());
     }

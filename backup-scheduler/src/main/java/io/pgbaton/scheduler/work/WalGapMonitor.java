@@ -12,6 +12,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.alerts.AlertClock;
 import io.pgbaton.operations.requests.EtcdOperations;
 import io.pgbaton.operations.requests.OperationRequest;
@@ -22,7 +23,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,7 @@ final class WalGapMonitor implements Runnable {
             } catch (RuntimeException e) {
                 LOG.errorf(e, "WAL archive gap check failed cluster=%s", context.cluster());
             }
-            LockSupport.parkNanos(AlertClock.toRealTime(pause).toNanos());
+            Wait.sleep(AlertClock.toRealTime(pause));
         }
     }
 

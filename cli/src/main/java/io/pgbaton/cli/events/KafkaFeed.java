@@ -2,6 +2,7 @@ package io.pgbaton.cli.events;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.access.Brokers;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.KafkaFailures;
 import io.pgbaton.connect.bus.KafkaSettings;
@@ -207,11 +208,8 @@ public final class KafkaFeed implements EventFeed {
     }
 
     private static void sleep() {
-        try {
-            Thread.sleep(POLL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandException("interrupted", e);
+        if (!Wait.sleep(POLL)) {
+            throw new CommandException("interrupted");
         }
     }
 }

@@ -3,8 +3,8 @@ package io.pgbaton.cli.node;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.UpgradeProgress;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import io.pgbaton.cluster.time.Wait;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupplier over) {
 
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Duration EVERY = Duration.ofSeconds(5);
 
     /**
      * Runs the work and reports its progress. A failure may be temporary or may need an operator,
@@ -33,7 +33,7 @@ record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupp
             work.accept(telling::now);
         } catch (BackupException | CommandException e) {
             telling.now(UpgradeProgress.STUCK + e.getMessage());
-            LockSupport.parkNanos(2 * EVERY_NANOS);
+            Wait.sleep(EVERY.multipliedBy(2));
         } finally {
             thread.interrupt();
             join(thread);
@@ -79,7 +79,7 @@ record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupp
                     worker.interrupt();
                     return;
                 }
-                LockSupport.parkNanos(EVERY_NANOS);
+                Wait.sleep(EVERY);
             }
         }
     }

@@ -12,26 +12,26 @@ import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.rejoin.RestoreAction;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Performs a node's part of an in-place restore (PITR), before its server starts. */
 final class RestoreStep {
 
-    /** How many times to poll etcd for the role secrets that the decider stores. */
-    private static final int LOOKS = 10;
+    /** How long to poll etcd for the role secrets that the decider stores. */
+    private static final Duration SECRETS_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final String node;
     private final DataDirectory directory;
@@ -190,17 +190,16 @@ final class RestoreStep {
      */
     private static Map<String, String> awaitSecrets(
             Store store, String cluster, Restoration order) {
-        for (int looks = 0; looks < LOOKS; looks++) {
-            Optional<RoleSecrets> known =
-                    store.get(Key.roleSecrets(cluster))
-                            .map(Versioned::value)
-                            .filter(its -> its.order().equals(order.id()));
-            if (known.isPresent()) {
-                return known.get().byRole();
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-        return Map.of();
+        return Wait.every(POLL_INTERVAL)
+                .until(
+                        SECRETS_TIMEOUT,
+                        () ->
+                                store.get(Key.roleSecrets(cluster))
+                                        .map(Versioned::value)
+                                        .filter(its -> its.order().equals(order.id())),
+                        Optional::isPresent)
+                .<Map<String, String>>map(RoleSecrets::byRole)
+                .orElse(Map.of());
     }
 
     private static @Nullable Topology topology(ClusterSnapshot keys) {

@@ -11,15 +11,15 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -39,7 +39,7 @@ record RestoredData(
         Supplier<Map<String, String>> secrets) {
 
     private static final int MEGABYTE = 20;
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration RETRY = Duration.ofSeconds(1);
 
     /**
      * Restores the data from a backup and the archived WAL. Resumes the work of an interrupted run.
@@ -94,7 +94,7 @@ record RestoredData(
                             + source.address()
                             + " to accept connections from the replication role; on a new host, check settings"
                             + " that were restored with the backup, such as listen_addresses");
-            LockSupport.parkNanos(REST_NANOS);
+            Wait.sleep(RETRY);
         }
         Path copy = directory.replacement().clearStagingDirectory();
         long free = directory.replacement().freeBytes();

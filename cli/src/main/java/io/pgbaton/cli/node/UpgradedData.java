@@ -8,17 +8,17 @@ import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.operations.upgrade.SideReplication;
 import io.pgbaton.operations.upgrade.UpgradeRefused;
 import io.pgbaton.operations.upgrade.UpgradedCopy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 record UpgradedData(
         DataDirectory directory, PostgresTools binaries, ClusterSpec spec, MajorUpgrade order) {
 
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration RETRY = Duration.ofSeconds(1);
     private static final int AGAIN_SECONDS = 60;
 
     /** Takes a base backup of a node of the active side. */
@@ -144,7 +144,7 @@ record UpgradedData(
         if (Thread.currentThread().isInterrupted()) {
             throw new BackupException("the upgrade was canceled");
         }
-        LockSupport.parkNanos(REST_NANOS);
+        Wait.sleep(RETRY);
     }
 
     private List<AutoConf.Setting> settings(String primary, int port) {

@@ -8,11 +8,12 @@ import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import io.pgbaton.operations.receivers.Sample;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Parameters;
         footer = {"# Send a test alert to the receiver on-call", "pgbaton receivers test on-call"})
 final class TestCommand implements Callable<Integer> {
 
-    private static final long POLL_MILLIS = 200;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Pgbaton top;
 
@@ -47,7 +48,7 @@ final class TestCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         try (Store store = top.store()) {
             if (store.get(ReceiverKeys.declared(name)).isEmpty()) {
                 throw ReceiversCommand.unknownReceiverError(store, name);
@@ -57,10 +58,7 @@ final class TestCommand implements Callable<Integer> {
                             UUID.randomUUID().toString(), author.name(), Instant.now(), null, null);
             Key<Sample> key = ReceiverKeys.testNotification(name);
             if (ConfirmedWrite.put(store, key, store.get(key), asked).isEmpty()) {
-                throw new CommandException(
-                        "another test of receiver "
-                                + name
-                                + " is in progress; run the command again");
+                throw anotherTest();
             }
             String trouble = answer(store, key, asked).trouble();
             if (trouble != null) {
@@ -80,23 +78,31 @@ final class TestCommand implements Callable<Integer> {
         }
     }
 
-    private Sample answer(Store store, Key<Sample> key, Sample asked) throws InterruptedException {
-        while (Instant.now().isBefore(asked.asked().plus(Sample.PATIENCE))) {
-            Optional<Versioned<Sample>> found = store.get(key);
-            if (found.filter(sample -> sample.value().id().equals(asked.id())).isEmpty()) {
-                throw new CommandException(
-                        "another test of receiver "
-                                + name
-                                + " is in progress; run the command again");
-            }
-            if (found.get().value().answered() != null) {
-                ConfirmedWrite.commit(store, Change.delete(key, found.get()));
-                return found.get().value();
-            }
-            Thread.sleep(POLL_MILLIS);
+    private Sample answer(Store store, Key<Sample> key, Sample asked) {
+        Versioned<Sample> last =
+                Wait.every(POLL)
+                        .until(
+                                Sample.PATIENCE,
+                                () ->
+                                        store.get(key)
+                                                .filter(
+                                                        sample ->
+                                                                sample.value()
+                                                                        .id()
+                                                                        .equals(asked.id()))
+                                                .orElseThrow(this::anotherTest),
+                                sample -> sample.value().answered() != null);
+        if (last.value().answered() == null) {
+            throw new CommandException(
+                    "no gateway sent the test alert within %d s; check that a gateway of this version is running: curl http://HOST:8080/q/health/ready"
+                            .formatted(Sample.PATIENCE.toSeconds()));
         }
-        throw new CommandException(
-                "no gateway sent the test alert within %d s; check that a gateway of this version is running: curl http://HOST:8080/q/health/ready"
-                        .formatted(Sample.PATIENCE.toSeconds()));
+        ConfirmedWrite.commit(store, Change.delete(key, last));
+        return last.value();
+    }
+
+    private CommandException anotherTest() {
+        return new CommandException(
+                "another test of receiver " + name + " is in progress; run the command again");
     }
 }

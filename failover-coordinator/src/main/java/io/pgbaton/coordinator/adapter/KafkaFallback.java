@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
@@ -46,10 +46,7 @@ public final class KafkaFallback implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            startOrStopConsumer();
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+        Wait.repeat(EVERY, this::startOrStopConsumer);
         end();
     }
 

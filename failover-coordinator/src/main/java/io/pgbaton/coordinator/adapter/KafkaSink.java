@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.bus.EventPublisher;
 import io.pgbaton.connect.bus.TopicCheck;
 import io.pgbaton.connect.bus.Topics;
@@ -10,7 +11,6 @@ import io.pgbaton.operations.alerts.AlertClock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -47,14 +47,15 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            if (isExpected() && wanted.getAsBoolean()) {
-                trouble = alertText(topics.run());
-            } else {
-                topics.close();
-            }
-            LockSupport.parkNanos(AlertClock.toRealTime(EVERY).toNanos());
-        }
+        Wait.repeat(
+                AlertClock.toRealTime(EVERY),
+                () -> {
+                    if (isExpected() && wanted.getAsBoolean()) {
+                        trouble = alertText(topics.run());
+                    } else {
+                        topics.close();
+                    }
+                });
         topics.close();
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.coordinator.adapter.MonitorDirectory.Monitor;
 import io.pgbaton.operations.status.MonitorClient;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -80,16 +80,17 @@ public final class ObservationLongPoll implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            if (wanted.getAsBoolean()) {
-                for (Monitor monitor : directory.monitors()) {
-                    if (asked.add(monitor)) {
-                        ask(monitor, NOTHING_KNOWN);
+        Wait.repeat(
+                EVERY,
+                () -> {
+                    if (wanted.getAsBoolean()) {
+                        for (Monitor monitor : directory.monitors()) {
+                            if (asked.add(monitor)) {
+                                ask(monitor, NOTHING_KNOWN);
+                            }
+                        }
                     }
-                }
-            }
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+                });
     }
 
     private void ask(Monitor monitor, long known) {

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.adapter.MonitorDirectory.Monitor;
 import io.pgbaton.operations.status.MonitorClient;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -86,17 +86,18 @@ public final class ObservationPull implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            if (deciding.getAsBoolean()) {
-                for (Monitor monitor : directory.monitors()) {
-                    if (wanted.test(monitor.vantage())) {
-                        pollAsync(monitor);
+        Wait.repeat(
+                EVERY,
+                () -> {
+                    if (deciding.getAsBoolean()) {
+                        for (Monitor monitor : directory.monitors()) {
+                            if (wanted.test(monitor.vantage())) {
+                                pollAsync(monitor);
+                            }
+                        }
                     }
-                }
-            }
-            directory.resolveHosts();
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+                    directory.resolveHosts();
+                });
     }
 
     /**

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.adapter.EvidenceFeed.Activity;
@@ -29,7 +30,6 @@ import io.pgbaton.coordinator.site.SiteEngine;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -204,7 +204,7 @@ final class Term implements Runnable {
     }
 
     private static void pause() {
-        LockSupport.parkNanos(RETRY.toNanos());
+        Wait.sleep(RETRY);
     }
 
     private void round() {

@@ -11,6 +11,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.KnownServers;
 import io.pgbaton.cluster.store.LeaderGuard;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.LoginLimit;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +156,7 @@ public final class IdentityWatch implements AutoCloseable {
                                 decider.dialer(),
                                 known.declared().credentials().control(),
                                 TIMEOUT,
-                                millis -> LockSupport.parkNanos(millis * 1_000_000),
+                                millis -> Wait.sleep(Duration.ofMillis(millis)),
                                 known)
                         .identify(name, () -> records.startToken(name), recovering);
         boolean moved = !known.effective(node).equals(node);

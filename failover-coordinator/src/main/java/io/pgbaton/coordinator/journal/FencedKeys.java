@@ -7,6 +7,7 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.StepGuard;
 import java.time.Duration;
 import java.util.Arrays;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,7 +152,7 @@ final class FencedKeys {
                 if (attempt == ATTEMPTS) {
                     throw e;
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                Wait.sleep(Duration.ofMillis(20));
                 continue;
             }
             if (revision.isPresent()) {
@@ -181,7 +180,7 @@ final class FencedKeys {
                 load();
                 break;
             } catch (StoreUnavailable e) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                Wait.sleep(Duration.ofMillis(20));
             }
         }
         for (Change<?> change : changesUnderPrefix(changes)) {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Json;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.PoolPods;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,15 +166,18 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
                 return Optional.of("there is no pod " + node.name());
             }
             client.pods().inNamespace(namespace).withName(node.name()).delete();
-            long until = System.nanoTime() + LONGEST.toNanos();
-            while (System.nanoTime() - until < 0) {
-                String now = pod(node.name()).map(KubernetesPods::uid).orElse(old);
-                if (!now.equals(old)) {
-                    return Optional.empty();
-                }
-                LockSupport.parkNanos(LOOK.toNanos());
-            }
-            return Optional.of("the deleted pod was not replaced in time");
+            boolean replaced =
+                    Wait.every(LOOK)
+                            .until(
+                                    LONGEST,
+                                    () ->
+                                            !pod(node.name())
+                                                    .map(KubernetesPods::uid)
+                                                    .orElse(old)
+                                                    .equals(old));
+            return replaced
+                    ? Optional.empty()
+                    : Optional.of("the deleted pod was not replaced in time");
         } catch (KubernetesClientException e) {
             return Optional.of("its pod could not be deleted: " + message(e));
         } catch (IOException e) {

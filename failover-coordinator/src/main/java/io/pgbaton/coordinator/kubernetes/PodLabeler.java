@@ -9,6 +9,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.NodePods.Labels;
@@ -86,7 +87,7 @@ public final class PodLabeler implements AutoCloseable {
             if (decider.evidence().isIdle()) {
                 return decider.evidence().await(news, WHILE_IDLE);
             }
-            Thread.sleep(EVERY);
+            Wait.sleepOrThrow(EVERY);
         } catch (InterruptedException e) {
             closed = true;
         }

@@ -8,8 +8,8 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.coordinator.journal.JournalStore;
-import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Sealing;
 import io.pgbaton.coordinator.recovery.StepTimes;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -73,16 +72,11 @@ public final class PatroniRecovery {
             StepTimes times,
             Duration patience,
             BooleanSupplier settled) {
-        Deadline deadline = Deadline.after(patience);
-        Found found;
-        do {
-            found = look(open, before, times, settled);
-            if (found instanceof Found.Leader) {
-                return found;
-            }
-            LockSupport.parkNanos(LOOK.toNanos());
-        } while (!deadline.passed());
-        return found;
+        return Wait.every(LOOK)
+                .until(
+                        patience,
+                        () -> look(open, before, times, settled),
+                        Found.Leader.class::isInstance);
     }
 
     private Found look(Journal open, Topology before, StepTimes times, BooleanSupplier settled) {

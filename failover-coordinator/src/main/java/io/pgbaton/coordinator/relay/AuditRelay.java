@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.relay;
 import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.OperationRecorded;
 import io.pgbaton.operations.audit.AuditKeys;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -76,10 +76,7 @@ public final class AuditRelay implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            process(queue.entriesUnder(AuditKeys.QUEUE));
-            LockSupport.parkNanos(INTERVAL.toNanos());
-        }
+        Wait.repeat(INTERVAL, () -> process(queue.entriesUnder(AuditKeys.QUEUE)));
     }
 
     /** Processes the given keys of the queue once, in the order of their creation. */

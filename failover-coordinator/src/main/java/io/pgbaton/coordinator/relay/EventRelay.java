@@ -5,6 +5,7 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.EtcdCache;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.MalformedEvent;
 import java.time.Duration;
@@ -80,7 +81,7 @@ public final class EventRelay implements AutoCloseable {
                 if (entries.isEmpty()) {
                     changed.acquire();
                 } else {
-                    Thread.sleep(INTERVAL);
+                    Wait.sleepOrThrow(INTERVAL);
                 }
             }
         } catch (InterruptedException e) {

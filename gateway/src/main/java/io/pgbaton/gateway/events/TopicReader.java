@@ -2,6 +2,7 @@ package io.pgbaton.gateway.events;
 
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.bus.EventRecord;
 import io.pgbaton.connect.bus.Fetches;
 import io.pgbaton.connect.bus.KafkaSettings;
@@ -95,7 +96,7 @@ public class TopicReader {
                         bootstrap);
             }
             while (!resolvable()) {
-                Thread.sleep(RETRY);
+                Wait.sleepOrThrow(RETRY);
             }
             reading =
                     records.subscribe()

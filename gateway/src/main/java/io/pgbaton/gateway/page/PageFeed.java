@@ -1,6 +1,7 @@
 package io.pgbaton.gateway.page;
 
 import io.pgbaton.cluster.store.Json;
+import io.pgbaton.cluster.time.Wait;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.BackPressureStrategy;
 import io.smallrye.mutiny.subscription.MultiEmitter;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -74,7 +74,7 @@ public final class PageFeed {
             } catch (RuntimeException e) {
                 LOG.error("cannot build the web page's data", e);
             }
-            LockSupport.parkNanos(LEAST.toNanos());
+            Wait.sleep(LEAST);
             await();
         }
     }

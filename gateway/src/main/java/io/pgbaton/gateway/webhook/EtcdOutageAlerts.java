@@ -7,6 +7,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.alerts.EtcdAlerts;
 import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.operations.receivers.Delivery;
@@ -80,14 +81,8 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            while (true) {
-                check();
-                Thread.sleep(EVERY);
-            }
-        } catch (InterruptedException e) {
-            workers.close();
-        }
+        Wait.repeat(EVERY, this::check);
+        workers.close();
     }
 
     /** Checks etcd's state once, and wakes the workers. */

@@ -2,6 +2,7 @@ package io.pgbaton.gateway.webhook;
 
 import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.gateway.domain.Backlog;
 import io.pgbaton.gateway.domain.Message;
 import io.pgbaton.gateway.domain.RetryBackoff;
@@ -99,7 +100,7 @@ final class ReceiverWorker implements AutoCloseable {
                             e,
                             "alert delivery failed unexpectedly, restarting the worker receiver=%s",
                             receiver.name());
-                    Thread.sleep(AFTER_A_MISTAKE);
+                    Wait.sleepOrThrow(AFTER_A_MISTAKE);
                 }
             }
         } catch (InterruptedException e) {

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.operations.receivers.Delivery;
 import io.pgbaton.operations.receivers.ReceiverKeys;
 import java.time.Duration;
@@ -76,7 +77,7 @@ record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements
                 if (store.commit(fence, List.of(change)).isPresent()) {
                     return;
                 }
-                Thread.sleep(RETRY);
+                Wait.sleepOrThrow(RETRY);
             } catch (StoreUnavailable e) {
                 await(e);
             }
@@ -85,6 +86,6 @@ record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements
 
     private static void await(StoreUnavailable e) throws InterruptedException {
         LOG.debugf("etcd is unavailable, retrying reason=%s", e.getMessage());
-        Thread.sleep(RETRY);
+        Wait.sleepOrThrow(RETRY);
     }
 }

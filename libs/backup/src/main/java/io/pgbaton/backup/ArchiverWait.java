@@ -1,13 +1,12 @@
 package io.pgbaton.backup;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ public final class ArchiverWait implements Restore.Archiver {
     /** The wait ends when the archiver has not archived any file for this long. */
     static final Duration STALLED = Duration.ofSeconds(30);
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final String HISTORY = ".history";
     private static final String STATE =
             "select archived_count, last_archived_wal from pg_stat_archiver";
@@ -74,7 +73,7 @@ public final class ArchiverWait implements Restore.Archiver {
                 } else if (nanos.getAsLong() - progressed > STALLED.toNanos()) {
                     return false;
                 }
-                LockSupport.parkNanos(POLL_NANOS);
+                Wait.sleep(POLL_INTERVAL);
             }
             return false;
         } catch (NodeException e) {

@@ -1,5 +1,6 @@
 package io.pgbaton.backup;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Sql;
 import java.io.File;
 import java.io.IOException;
@@ -9,13 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,7 +37,7 @@ public final class CopyServer implements AutoCloseable {
             Pattern.compile("last completed transaction was at log time (\\S+) ([\\d:.]+)\\+00");
 
     private static final long GOOD_ORDER_SECONDS = 120;
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Path data;
     private final ServerPrograms programs;
@@ -116,7 +117,7 @@ public final class CopyServer implements AutoCloseable {
             if (!runs() || Thread.currentThread().isInterrupted()) {
                 throw new BackupException("the restored copy failed to start: " + startupError());
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            Wait.sleep(POLL_INTERVAL);
         }
     }
 

@@ -1,13 +1,12 @@
 package io.pgbaton.backup;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
  */
 public final class FirstCheckpoint {
 
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final String STATE =
             """
@@ -64,7 +63,7 @@ public final class FirstCheckpoint {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new BackupException("the backup was interrupted");
                 }
-                LockSupport.parkNanos(LOOK_NANOS);
+                Wait.sleep(POLL_INTERVAL);
             }
         } catch (NodeException e) {
             throw new BackupException("cannot query the primary: " + e.getMessage(), e);

@@ -2,6 +2,7 @@ package io.pgbaton.backup;
 
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -60,7 +59,7 @@ public record Restore(
         this(spec, timeline, progress, (file, arrived) -> false);
     }
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private static final String TOO_EARLY =
             "recovery ended before configured recovery target was reached";
@@ -438,7 +437,7 @@ public record Restore(
             if (Thread.currentThread().isInterrupted()) {
                 throw new BackupException("the restore was interrupted");
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            Wait.sleep(POLL_INTERVAL);
         }
     }
 

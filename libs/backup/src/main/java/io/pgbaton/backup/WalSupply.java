@@ -1,12 +1,12 @@
 package io.pgbaton.backup;
 
+import io.pgbaton.cluster.time.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WalSupply implements AutoCloseable {
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /**
      * The directory for requests and responses, relative to the copy's data directory, where
@@ -90,7 +90,7 @@ final class WalSupply implements AutoCloseable {
             } catch (IOException | UncheckedIOException e) {
                 trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            Wait.sleep(POLL_INTERVAL);
         }
     }
 

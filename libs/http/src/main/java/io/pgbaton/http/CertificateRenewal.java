@@ -1,6 +1,7 @@
 package io.pgbaton.http;
 
 import io.pgbaton.cluster.access.HttpSettings;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.cluster.tls.ServerPair;
 import io.pgbaton.cluster.tls.UnusablePem;
 import io.quarkus.runtime.ShutdownEvent;
@@ -14,7 +15,6 @@ import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ class CertificateRenewal {
                 }
                 told = trouble;
             }
-            LockSupport.parkNanos(EVERY.toNanos());
+            Wait.sleep(EVERY);
         }
     }
 

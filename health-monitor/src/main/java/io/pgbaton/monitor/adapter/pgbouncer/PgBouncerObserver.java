@@ -4,6 +4,7 @@ import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Node;
 import io.pgbaton.cluster.spec.Hosts;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Addresses;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +159,7 @@ public final class PgBouncerObserver implements PoolObserver {
         for (int i = 0;
                 keepsServers && i < SAMPLES && applications.shouldPollAgain(pools, now);
                 i++) {
-            LockSupport.parkNanos(BETWEEN_SAMPLES.toNanos());
+            Wait.sleep(BETWEEN_SAMPLES);
             pools = console.query("SHOW POOLS", timeout);
         }
         applications.update(pools, servers, keepsServers, now);

@@ -2,6 +2,7 @@ package io.pgbaton.cluster.relay;
 
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class EventQueueWriter implements AutoCloseable {
         try {
             while (awaitEvent()) {
                 if (!flush()) {
-                    Thread.sleep(RETRY);
+                    Wait.sleepOrThrow(RETRY);
                 }
             }
         } catch (InterruptedException e) {

@@ -1,9 +1,9 @@
 package io.pgbaton.cluster.store;
 
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +44,7 @@ public final class Registration implements AutoCloseable {
     }
 
     private void run() {
-        while (!Thread.currentThread().isInterrupted()) {
-            ensured.run();
-            LockSupport.parkNanos(EVERY.toNanos());
-        }
+        Wait.repeat(EVERY, ensured);
         release();
     }
 

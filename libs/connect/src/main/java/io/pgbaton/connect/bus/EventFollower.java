@@ -1,6 +1,7 @@
 package io.pgbaton.connect.bus;
 
 import io.pgbaton.cluster.access.Brokers;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.MalformedEvent;
 import io.pgbaton.events.Topic;
@@ -104,9 +105,7 @@ public final class EventFollower implements AutoCloseable {
             } catch (RuntimeException e) {
                 LOG.error("Kafka consumer failed, restarting it", e);
             }
-            try {
-                Thread.sleep(RETRY);
-            } catch (InterruptedException e) {
+            if (!Wait.sleep(RETRY)) {
                 return;
             }
         }

@@ -1,6 +1,7 @@
 package io.pgbaton.connect.bus;
 
 import io.pgbaton.cluster.access.Brokers;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
@@ -188,7 +189,7 @@ public final class EventPublisher implements AutoCloseable {
             if (!configured) {
                 outbox.awaitMoreThan(added);
             }
-            Thread.sleep(retries.next());
+            Wait.sleepOrThrow(retries.next());
             outbox.dropObservations();
         }
     }
@@ -203,7 +204,7 @@ public final class EventPublisher implements AutoCloseable {
                 return producer;
             } catch (KafkaException e) {
                 failed(KafkaFailures.of(e));
-                Thread.sleep(retries.next());
+                Wait.sleepOrThrow(retries.next());
             }
         }
     }
@@ -213,7 +214,7 @@ public final class EventPublisher implements AutoCloseable {
         warmUp(producer);
         while (!broken) {
             if (failing) {
-                Thread.sleep(BACKOFF);
+                Wait.sleepOrThrow(BACKOFF);
             }
             topics.check(failing);
             if (!inFlight.tryAcquire(100, TimeUnit.MILLISECONDS)) {

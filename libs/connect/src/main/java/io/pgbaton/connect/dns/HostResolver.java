@@ -1,6 +1,7 @@
 package io.pgbaton.connect.dns;
 
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.time.Wait;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,7 @@ public final class HostResolver {
 
     private void maintain() {
         while (true) {
-            LockSupport.parkNanos(TICK.toNanos());
+            Wait.sleep(TICK);
             names.values().forEach(CachedName::maintain);
         }
     }

@@ -3,6 +3,7 @@ package io.pgbaton.connect.etcd;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.pgbaton.cluster.store.Store.StoreHealth;
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,9 +96,7 @@ final class EtcdHealth implements AutoCloseable {
                             .whenComplete((done, failure) -> probeOthersOnFailure(member, failure));
                 }
             }
-            try {
-                Thread.sleep(timings.poll());
-            } catch (InterruptedException e) {
+            if (!Wait.sleep(timings.poll())) {
                 return;
             }
             StoreHealth health = now();

@@ -2,6 +2,7 @@ package io.pgbaton.connect.etcd;
 
 import io.grpc.MethodDescriptor;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -235,7 +236,7 @@ final class EtcdMembers {
 
     private void retryDelay(String what) {
         try {
-            Thread.sleep(timings.pause());
+            Wait.sleepOrThrow(timings.pause());
         } catch (InterruptedException e) {
             throw interrupted(what, e);
         }

@@ -3,6 +3,7 @@ package io.pgbaton.connect.node;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,7 +194,7 @@ public final class ControlSession implements AutoCloseable {
                         null,
                         address + ": timed out waiting for another control session to terminate");
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            Wait.sleep(Duration.ofMillis(1));
         }
     }
 

@@ -7,6 +7,7 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.Event;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -137,14 +137,14 @@ public final class AlertBoard implements AutoCloseable {
         for (var next = next(); next != null; next = next()) {
             try {
                 if (!writeDesiredState(next.getKey(), next.getValue())) {
-                    LockSupport.parkNanos(RETRY.toNanos());
+                    Wait.sleep(RETRY);
                 }
             } catch (StoreUnavailable e) {
                 LOG.debugf(
                         "cannot store alerts, etcd is unavailable; retrying cluster=%s cause=%s",
                         cluster, e.getMessage());
                 forget();
-                LockSupport.parkNanos(RETRY.toNanos());
+                Wait.sleep(RETRY);
             } catch (RuntimeException e) {
                 LOG.errorf(e, "failed to store alert in etcd key=%s", next.getKey().path());
                 done(next.getKey(), next.getValue());

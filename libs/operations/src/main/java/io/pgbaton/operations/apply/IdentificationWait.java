@@ -3,8 +3,8 @@ package io.pgbaton.operations.apply;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  */
 public record IdentificationWait(Store store, InstantSource clock, LongConsumer sleep) {
 
-    private static final long POLL_MILLIS = 200;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /**
      * Waits up to the timeout, and returns those of the given nodes that are still used at their
@@ -25,17 +25,12 @@ public record IdentificationWait(Store store, InstantSource clock, LongConsumer 
      */
     public List<String> awaitIdentification(
             ClusterSpec spec, List<String> nodes, Duration patience) {
-        Instant end = clock.instant().plus(patience);
-        while (true) {
-            ClusterSpec used = ClusterSnapshot.read(store, spec.name()).effectiveSpec(spec);
-            List<String> waiting =
-                    nodes.stream()
-                            .filter(node -> !used.node(node).equals(spec.node(node)))
-                            .toList();
-            if (waiting.isEmpty() || !clock.instant().isBefore(end)) {
-                return waiting;
-            }
-            sleep.accept(POLL_MILLIS);
-        }
+        return Wait.every(POLL, clock, sleep)
+                .until(patience, () -> unidentified(spec, nodes), List::isEmpty);
+    }
+
+    private List<String> unidentified(ClusterSpec spec, List<String> nodes) {
+        ClusterSpec used = ClusterSnapshot.read(store, spec.name()).effectiveSpec(spec);
+        return nodes.stream().filter(node -> !used.node(node).equals(spec.node(node))).toList();
     }
 }

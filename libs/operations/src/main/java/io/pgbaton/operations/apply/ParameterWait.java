@@ -5,11 +5,12 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
 /**
@@ -19,27 +20,20 @@ import java.util.function.LongConsumer;
  */
 public record ParameterWait(Store store, InstantSource clock, LongConsumer sleep) {
 
-    private static final long POLL_MILLIS = 200;
+    private static final Duration POLL = Duration.ofMillis(200);
 
     /** Returns the decider's report on the parameters, or empty if none came within the timeout. */
     public Optional<ParameterReport> await(ClusterSpec spec, Duration timeout) {
-        Instant end = clock.instant().plus(timeout);
-        while (true) {
-            // The decider deletes the report once no parameter is left on any node.
-            Optional<ParameterReport> report =
-                    store.get(Key.parameters(spec.name()))
-                            .map(Versioned::value)
-                            .or(
-                                    () ->
-                                            Optional.of(
-                                                            new ParameterReport(
-                                                                    spec.parameters(), List.of()))
-                                                    .filter(none -> none.declared().isEmpty()))
-                            .filter(found -> found.declared().equals(spec.parameters()));
-            if (report.isPresent() || !clock.instant().isBefore(end)) {
-                return report;
-            }
-            sleep.accept(POLL_MILLIS);
-        }
+        return Wait.every(POLL, clock, sleep)
+                .until(timeout, () -> currentReport(spec), Optional::isPresent);
+    }
+
+    private Optional<ParameterReport> currentReport(ClusterSpec spec) {
+        // The decider deletes the report once no parameter is left on any node.
+        return Optional.of(
+                        store.get(Key.parameters(spec.name()))
+                                .map(Versioned::value)
+                                .orElse(new ParameterReport(new TreeMap<>(), List.of())))
+                .filter(report -> report.declared().equals(spec.parameters()));
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.measure;
 
+import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -24,14 +25,16 @@ final class Waits {
 
     /** Polls the condition, and returns whether it became true before the timeout. */
     boolean await(Duration patience, BooleanSupplier condition) {
-        long began = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (elapsed(began, patience)) {
-                return false;
-            }
-            sleep(POLL);
-        }
-        return true;
+        return Wait.every(POLL)
+                .until(
+                        patience,
+                        () -> {
+                            boolean met = condition.getAsBoolean();
+                            if (!met) {
+                                sleep(Duration.ZERO);
+                            }
+                            return met;
+                        });
     }
 
     static boolean elapsed(long beganNanos, Duration patience) {
@@ -51,9 +54,9 @@ final class Waits {
 
     /** Sleeps without aborting the measurement, for the cleanup after an interrupt. */
     void sleepIgnoringInterrupt(Duration span) {
-        try {
-            Thread.sleep(span);
-        } catch (InterruptedException e) {
+        if (!Wait.sleep(span)) {
+            // The cleanup must not be interrupted.
+            Thread.interrupted();
             interrupt();
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.measure;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
@@ -83,7 +84,8 @@ final class Writer {
                 if (!attempt.acknowledged()) {
                     hangUp();
                 }
-                Thread.sleep(attempt.outcome() == Outcome.NO_LOGIN ? pace.retry() : pace.pause());
+                Wait.sleepOrThrow(
+                        attempt.outcome() == Outcome.NO_LOGIN ? pace.retry() : pace.pause());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

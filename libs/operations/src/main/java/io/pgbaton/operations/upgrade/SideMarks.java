@@ -1,11 +1,10 @@
 package io.pgbaton.operations.upgrade;
 
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes marks on the active side of a major upgrade, and detects their arrival on the inactive
@@ -13,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class SideMarks {
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final SideDatabases side;
 
@@ -38,14 +37,7 @@ public final class SideMarks {
 
     /** Waits for a mark, and returns whether it arrived in every database within the timeout. */
     boolean await(long mark, Duration within) throws NodeException {
-        long until = System.nanoTime() + within.toNanos();
-        while (!databasesMissing(mark).isEmpty()) {
-            if (System.nanoTime() - until > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return true;
+        return Wait.every(POLL_INTERVAL).until(within, () -> databasesMissing(mark).isEmpty());
     }
 
     /** Returns the databases in which a mark has not arrived yet. */

@@ -3,6 +3,7 @@ package io.pgbaton.operations.upgrade;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -11,8 +12,6 @@ import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +40,7 @@ public final class SideReplication {
 
     private static final Duration DROP = Duration.ofSeconds(10);
 
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final SideDatabases side;
 
@@ -98,19 +97,29 @@ public final class SideReplication {
      */
     private void dropSlot(String database, String slot) throws NodeException {
         String is = " from pg_replication_slots where slot_name = " + Sql.literal(slot);
-        long until = System.nanoTime() + DROP.toNanos();
-        while (side.ask(database, "select exists (select" + is + ")").isTrue()) {
-            side.ask(
-                    database,
-                    "select pg_drop_replication_slot(slot_name)" + is + " and not active");
-            side.ask(database, "select pg_terminate_backend(active_pid)" + is + " and active");
-            if (System.nanoTime() - until > 0) {
-                throw new NodeException(
-                        NodeException.Kind.SQL,
-                        null,
-                        "replication slot " + slot + " is still in use and could not be dropped");
-            }
-            LockSupport.parkNanos(POLL_NANOS);
+        boolean dropped =
+                Wait.every(POLL_INTERVAL)
+                        .until(
+                                DROP,
+                                () -> {
+                                    side.ask(
+                                            database,
+                                            "select pg_drop_replication_slot(slot_name)"
+                                                    + is
+                                                    + " and not active");
+                                    side.ask(
+                                            database,
+                                            "select pg_terminate_backend(active_pid)"
+                                                    + is
+                                                    + " and active");
+                                    return !side.ask(database, "select exists (select" + is + ")")
+                                            .isTrue();
+                                });
+        if (!dropped) {
+            throw new NodeException(
+                    NodeException.Kind.SQL,
+                    null,
+                    "replication slot " + slot + " is still in use and could not be dropped");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.pools.adapter.file;
 
+import io.pgbaton.cluster.time.Wait;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -8,6 +9,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,25 +31,14 @@ record FragmentLock(FileChannel channel) implements Closeable {
      */
     static FragmentLock take(Path file) throws IOException {
         Path path = file.resolveSibling("." + file.getFileName() + ".lock");
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            FragmentLock lock = tryTake(path);
-            if (lock != null) {
-                return lock;
-            }
-            if (System.nanoTime() > end) {
-                throw new IOException(
-                        "timed out waiting for another process to release the lock "
-                                + path
-                                + "; check whether a pool-configurator is frozen");
-            }
-            try {
-                Thread.sleep(1);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while waiting for " + path, e);
-            }
-        }
+        return Wait.every(Duration.ofMillis(1))
+                .until(PATIENCE, () -> Optional.ofNullable(tryTake(path)), Optional::isPresent)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "timed out waiting for another process to release the lock "
+                                                + path
+                                                + "; check whether a pool-configurator is frozen"));
     }
 
     /** Locks the given lock file, or returns null if it is already locked. */
