@@ -18,6 +18,13 @@
       <artifactId>pgbaton-events</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-events</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>

@@ -1,6 +1,8 @@
 package io.pgbaton.coordinator.domain;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.Json;
 
 /**
  * Copies a {@link ClusterSpec} with a different {@code failover.mode} and {@code failover.region}.
@@ -10,25 +12,15 @@ final class FailoverSpecs {
     private FailoverSpecs() {}
 
     static ClusterSpec with(ClusterSpec spec, ClusterSpec.Mode mode, ClusterSpec.Region region) {
-        ClusterSpec.Failover f = spec.failover();
+        ObjectNode failover = Json.mapper().valueToTree(spec.failover());
+        failover.put("mode", mode.name()).put("region", region.name());
         return new ClusterSpec(
                 spec.name(),
                 spec.engine(),
                 spec.nodes(),
                 spec.credentials(),
                 spec.durability(),
-                new ClusterSpec.Failover(
-                        mode,
-                        f.vantages(),
-                        f.refusedGap(),
-                        f.silence(),
-                        f.restartGrace(),
-                        f.blockAfter(),
-                        f.maxLagBytes(),
-                        region,
-                        f.onDiskFull(),
-                        f.onReadOnly(),
-                        f.noLogins()),
+                Json.read(failover.toString(), ClusterSpec.Failover.class),
                 spec.fence(),
                 spec.restart(),
                 spec.rejoin(),

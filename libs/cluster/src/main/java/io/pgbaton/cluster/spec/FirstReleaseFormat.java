@@ -5,6 +5,7 @@ import static io.pgbaton.cluster.spec.YamlTree.text;
 import static io.pgbaton.cluster.spec.YamlTree.value;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,9 +22,61 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 public final class FirstReleaseFormat {
 
-    /** The sections of {@code spec} that were added after the first release. */
-    private static final Set<String> LATER =
-            Set.of("backup", "reads", "allowedDifferences", "parameters");
+    private static final Set<String> ROLE = Set.of("user", "passwordFile");
+    private static final Set<String> COMMAND = Set.of("command", "timeout");
+
+    /** The keys of each section in the first release. This table never changes. */
+    private static final Map<String, Set<String>> KEYS =
+            Map.ofEntries(
+                    Map.entry(
+                            "spec",
+                            Set.of(
+                                    "engine",
+                                    "nodes",
+                                    "credentials",
+                                    "durability",
+                                    "failover",
+                                    "fence",
+                                    "restart",
+                                    "rejoin",
+                                    "pools")),
+                    Map.entry(
+                            "spec.nodes",
+                            Set.of("name", "host", "port", "region", "priority", "promotable")),
+                    Map.entry("spec.credentials", Set.of("control", "monitor", "replication")),
+                    Map.entry("spec.credentials.control", ROLE),
+                    Map.entry("spec.credentials.monitor", ROLE),
+                    Map.entry("spec.credentials.replication", Set.of("user", "passFile")),
+                    Map.entry(
+                            "spec.durability",
+                            Set.of("synchronousStandbys", "shrinkAfter", "whenShort")),
+                    Map.entry(
+                            "spec.failover",
+                            Set.of(
+                                    "mode",
+                                    "region",
+                                    "vantages",
+                                    "refusedGap",
+                                    "silence",
+                                    "restartGrace",
+                                    "blockAfter",
+                                    "onDiskFull",
+                                    "onReadOnly",
+                                    "maxLagBytes")),
+                    Map.entry("spec.fence", COMMAND),
+                    Map.entry("spec.restart", COMMAND),
+                    Map.entry("spec.rejoin", Set.of("reclone")),
+                    Map.entry(
+                            "spec.pools",
+                            Set.of(
+                                    "name",
+                                    "type",
+                                    "admin",
+                                    "databases",
+                                    "route",
+                                    "fragment",
+                                    "credentials")),
+                    Map.entry("spec.pools.credentials", ROLE));
 
     private FirstReleaseFormat() {}
 
@@ -52,11 +105,7 @@ public final class FirstReleaseFormat {
      * removed.
      */
     private static boolean reduce(MappingNode section, ClusterSpec spec) {
-        boolean less = section.getValue().removeIf(entry -> LATER.contains(key(entry)));
-        MappingNode credentials = (MappingNode) value(section, "credentials");
-        for (NodeTuple role : credentials.getValue()) {
-            less |= withoutOptions(role.getValueNode());
-        }
+        boolean less = withoutLaterKeys("spec", section);
         if (spec.pools().isEmpty()) {
             return less;
         }
@@ -66,11 +115,7 @@ public final class FirstReleaseFormat {
                         .map(ClusterSpec.Pool::name)
                         .collect(Collectors.toSet());
         List<Node> pools = ((SequenceNode) value(section, "pools")).getValue();
-        less |= pools.removeIf(pool -> !kept.contains(text(value(pool, "name"))));
-        for (Node pool : pools) {
-            less |= withoutOptions(value(pool, "credentials"));
-        }
-        return less;
+        return pools.removeIf(pool -> !kept.contains(text(value(pool, "name")))) || less;
     }
 
     private static boolean known(ClusterSpec.Pool pool) {
@@ -79,7 +124,28 @@ public final class FirstReleaseFormat {
                 && !pool.host().contains(":");
     }
 
-    private static boolean withoutOptions(Node role) {
-        return ((MappingNode) role).getValue().removeIf(entry -> key(entry).equals("options"));
+    private static boolean withoutLaterKeys(String path, Node node) {
+        Set<String> known = KEYS.get(path);
+        boolean less = false;
+        if (node instanceof SequenceNode list) {
+            for (Node item : list.getValue()) {
+                less |= withoutLaterKeys(path, item);
+            }
+        } else if (known != null && node instanceof MappingNode section) {
+            less =
+                    section.getValue()
+                            .removeIf(entry -> !isMerge(entry) && !known.contains(key(entry)));
+            for (NodeTuple entry : section.getValue()) {
+                less |=
+                        withoutLaterKeys(
+                                isMerge(entry) ? path : path + "." + key(entry),
+                                entry.getValueNode());
+            }
+        }
+        return less;
+    }
+
+    private static boolean isMerge(NodeTuple entry) {
+        return key(entry).equals("<<");
     }
 }

@@ -292,6 +292,9 @@ class ClusterSchemaTest {
 
         // Then
         assertValid(firstRelease, "the format of version 0.1.0");
+        assertThat(firstRelease)
+                .contains("onDiskFull")
+                .doesNotContain("noLogins", "sslmode", "backup");
         assertValid(atSite, "the file of one site");
     }
 

@@ -10,7 +10,8 @@ import java.util.Set;
 
 /**
  * Valid documents that together use every key, and every variant of a section. Removing an optional
- * key from one of them must leave it valid.
+ * key from one of them must leave it valid. A key that has a default in the schema is added
+ * automatically.
  */
 final class SchemaSamples {
 
@@ -37,7 +38,7 @@ final class SchemaSamples {
                   sslmode: require, sslnegotiation: direct, sslrootcert: /ca, sslsni: 1 }
             durability: { synchronousStandbys: 1, shrinkAfter: 20s, whenShort: degrade }
             failover: { mode: manual, region: any, vantages: [x], refusedGap: 20ms, silence: 5s,
-              restartGrace: 1s, blockAfter: 1h, onDiskFull: switchover, onReadOnly: switchover,
+              restartGrace: 1s, blockAfter: 1h, onDiskFull: switchover,
               noLogins: 1m, maxLagBytes: 64kB }
             fence: { command: [power-off, "{host}"], timeout: 5s }
             restart: { command: [restart, "{node}"], timeout: 1m }
@@ -83,7 +84,7 @@ final class SchemaSamples {
             """;
 
     static final List<JsonNode> DOCUMENTS =
-            List.of(
+            withMissingDefaults(
                     document("Cluster", STREAMING),
                     document("Cluster", TWO_SITES),
                     document("Cluster", PATRONI),
@@ -180,6 +181,42 @@ final class SchemaSamples {
         return ClusterSchema.parse(
                 "apiVersion: pgbaton.io/v1\nkind: %s\nmetadata: { name: orders }\nspec:\n%s"
                         .formatted(kind, spec.indent(2)));
+    }
+
+    /**
+     * Adds each key that no document has to the first one with its section, if it has a default.
+     */
+    private static List<JsonNode> withMissingDefaults(JsonNode... documents) {
+        List<Key> present = new ArrayList<>();
+        List.of(documents).forEach(document -> collect(document, JsonPointer.empty(), present));
+        ClusterSchema.keys()
+                .forEach(
+                        (path, schemas) -> {
+                            String section = path.substring(0, path.lastIndexOf('/'));
+                            if (present.stream().noneMatch(key -> key.path().equals(path))) {
+                                Key sibling =
+                                        present.stream()
+                                                .filter(key -> key.section().equals(section))
+                                                .findFirst()
+                                                .orElseThrow(
+                                                        () ->
+                                                                new AssertionError(
+                                                                        "no sample has "
+                                                                                + section));
+                                ObjectNode mapping =
+                                        (ObjectNode)
+                                                sibling.document().at(sibling.pointer().head());
+                                schemas.stream()
+                                        .filter(schema -> schema.has("default"))
+                                        .forEach(
+                                                schema ->
+                                                        mapping.set(
+                                                                path.substring(
+                                                                        section.length() + 1),
+                                                                schema.get("default")));
+                            }
+                        });
+        return List.of(documents);
     }
 
     private static void collect(JsonNode document, JsonPointer at, List<Key> keys) {
