@@ -1,6 +1,7 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.backup.BackupException;
+import io.pgbaton.cli.node.PreparationException;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -26,6 +27,7 @@ final class CommandExceptionHandler implements CommandLine.IExecutionExceptionHa
                 switch (e) {
                     case CommandException t -> "pgbaton: " + t.getMessage();
                     case RequestFailedException o -> "pgbaton: " + o.getMessage();
+                    case PreparationException p -> "pgbaton: " + p.getMessage();
                     case BackupException b -> "pgbaton: " + b.getMessage();
                     case UsageException u ->
                             "pgbaton: "

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs commands against an in-memory store and fake services, and captures their output. */
 public final class CommandConsole implements CommandServices {
 
-    public static final Instant NOW = Instant.parse("2026-11-21T13:00:00Z");
+    public static final Instant NOW = Samples.NOW;
 
     public final MemoryStore store = new MemoryStore();
     public final Map<String, MonitorReport> monitors = new LinkedHashMap<>();

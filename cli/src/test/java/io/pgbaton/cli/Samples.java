@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /** Test data for a cluster with three nodes and one pool, after a failover from pg1 to pg2. */
 public final class Samples {
 
+    public static final Instant NOW = Instant.parse("2026-11-21T13:00:00Z");
+
     public static final String YAML =
             """
             apiVersion: pgbaton.io/v1
@@ -62,7 +64,7 @@ public final class Samples {
                 rule(2, "pg2", 1, "pg3"),
                 null,
                 2,
-                CommandConsole.NOW.minusSeconds(240),
+                NOW.minusSeconds(240),
                 "failover from pg1: dead");
     }
 
@@ -74,7 +76,7 @@ public final class Samples {
         return MajorUpgrade.request(
                         "u1",
                         "ann",
-                        CommandConsole.NOW.minusSeconds(900),
+                        NOW.minusSeconds(900),
                         17,
                         18,
                         YAML.replaceAll("name: (pg[0-9])", "name: $1-18"),
@@ -92,7 +94,7 @@ public final class Samples {
                 rule(1, "pg1", 1, "pg2", "pg3"),
                 null,
                 1,
-                CommandConsole.NOW.minusSeconds(900),
+                NOW.minusSeconds(900),
                 "adopted");
     }
 
@@ -110,7 +112,7 @@ public final class Samples {
     }
 
     public static Journal journal(RecoveryPhase phase) {
-        Instant began = CommandConsole.NOW.minusSeconds(241);
+        Instant began = NOW.minusSeconds(241);
         return new Journal(
                 new Epoch(2),
                 77,
@@ -152,7 +154,7 @@ public final class Samples {
 
     public static NodeObserved observed(
             String vantage, String node, ProbeOutcome outcome, @Nullable NodeState state) {
-        Instant at = CommandConsole.NOW.minusMillis(200);
+        Instant at = NOW.minusMillis(200);
         return new NodeObserved(
                 "orders", vantage, node, at, outcome, at, 0, 1, null, 1.5, null, state);
     }
@@ -208,7 +210,7 @@ public final class Samples {
                 "orders",
                 vantage,
                 "rw",
-                CommandConsole.NOW.minusMillis(100),
+                NOW.minusMillis(100),
                 true,
                 paused,
                 Map.of("orders", target),

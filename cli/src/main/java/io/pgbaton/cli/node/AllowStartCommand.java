@@ -1,16 +1,13 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.Author;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
-import io.pgbaton.cluster.domain.StartOverride;
 import io.pgbaton.operations.rejoin.StartWithoutEtcd.Decision;
 import io.pgbaton.operations.rejoin.StartWithoutEtcd.Result;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,22 +60,13 @@ final class AllowStartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DataDirectory directory = new DataDirectory(data);
-        directory.check();
-        OptionalInt asOwner = DataOwner.of(directory.data()).rerunAsOwner();
+        StartPermission permission = new StartPermission(node, data, bin);
+        OptionalInt asOwner = permission.rerunAsOwner();
         if (asOwner.isPresent()) {
             return asOwner.getAsInt();
         }
-        directory.requireStopped();
-        Decision decision = new EtcdOutage(node, directory, new PostgresTools(bin)).decide();
-        if (decision.result() == Result.FORBIDDEN) {
-            throw new CommandException(
-                    "%s must not start without etcd, because %s; start etcd first"
-                            .formatted(node, decision.why()));
-        }
-        if (decision.result() == Result.UNPROVEN) {
-            store(directory);
-        }
+        Decision decision =
+                permission.grant(author.name(), reason.text(), top.external().clock().instant());
         if (top.json()) {
             top.printJson(
                     Map.of(
@@ -97,30 +85,5 @@ final class AllowStartCommand implements Callable<Integer> {
                                     .formatted(node, decision.why()));
         }
         return 0;
-    }
-
-    private void store(DataDirectory directory) {
-        try (DataDirectoryLock _ =
-                directory
-                        .lock()
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "node prepare is changing "
-                                                        + data
-                                                        + "; wait for it"))) {
-            directory.requireStopped();
-            AutoConf conf = DataFiles.readAutoConf(directory.data());
-            conf.setJson(
-                    StartOverride.SETTING,
-                    new StartOverride(
-                            UUID.randomUUID().toString(),
-                            node,
-                            directory.promise(),
-                            author.name(),
-                            reason.text(),
-                            top.external().clock().instant()));
-            DataFiles.replaceAutoConf(directory.data(), conf);
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.backup.RestoreMarkerFile;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
@@ -37,7 +36,7 @@ final class DataDirectory {
         this.data = data.toAbsolutePath().normalize();
         Path above = this.data.getParent();
         if (above == null) {
-            throw new CommandException(data + " is not a data directory; correct --data");
+            throw new PreparationException(data + " is not a data directory; correct --data");
         }
         this.parent = above;
         this.paths = new WorkingPaths(relocation);
@@ -77,7 +76,7 @@ final class DataDirectory {
         try {
             RestoreMarkerFile.remove(data);
         } catch (IOException e) {
-            throw new CommandException("cannot write to " + data + ": " + e.getMessage());
+            throw new PreparationException("cannot write to " + data + ": " + e.getMessage());
         }
     }
 
@@ -85,11 +84,11 @@ final class DataDirectory {
      * Checks that the path is a PostgreSQL data directory, or an empty or missing directory that
      * can become one. Its contents may be replaced, so they must be PostgreSQL's.
      *
-     * @throws CommandException if the path is anything else
+     * @throws PreparationException if the path is anything else
      */
     void check() {
         if (!Files.isDirectory(parent)) {
-            throw new CommandException(
+            throw new PreparationException(
                     data
                             + " cannot be created: "
                             + parent
@@ -102,13 +101,13 @@ final class DataDirectory {
         try (Stream<Path> files = Files.list(data)) {
             if (!Files.exists(data.resolve("PG_VERSION"))
                     && files.anyMatch(file -> !DataRelocation.isForeignEntry(file))) {
-                throw new CommandException(
+                throw new PreparationException(
                         data
                                 + " contains files but no PG_VERSION, so it is not a data directory; correct"
                                 + " --data, or empty it for a base backup");
             }
         } catch (NotDirectoryException e) {
-            throw new CommandException(data + " is not a directory; correct --data", e);
+            throw new PreparationException(data + " is not a directory; correct --data", e);
         } catch (IOException e) {
             throw DataFiles.failure("read", data, e);
         }
@@ -143,11 +142,11 @@ final class DataDirectory {
     /**
      * Checks that no server is running on the data directory.
      *
-     * @throws CommandException if one is running
+     * @throws PreparationException if one is running
      */
     void requireStopped() {
         if (running()) {
-            throw new CommandException("a server is running on " + data + "; stop it first");
+            throw new PreparationException("a server is running on " + data + "; stop it first");
         }
     }
 

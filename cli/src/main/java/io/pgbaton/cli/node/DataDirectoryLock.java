@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -33,7 +32,7 @@ final class DataDirectoryLock implements AutoCloseable {
             channel.close();
             return Optional.empty();
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot lock "
                             + file
                             + ": "
@@ -57,7 +56,8 @@ final class DataDirectoryLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new CommandException("cannot release the lock on the data directory: " + e, e);
+            throw new PreparationException(
+                    "cannot release the lock on the data directory: " + e, e);
         }
     }
 }

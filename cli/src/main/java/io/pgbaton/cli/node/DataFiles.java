@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -80,8 +79,8 @@ final class DataFiles {
     }
 
     /** Returns the error for a failed file operation. */
-    static CommandException failure(String verb, Path path, IOException e) {
-        return new CommandException(
+    static PreparationException failure(String verb, Path path, IOException e) {
+        return new PreparationException(
                 "cannot "
                         + verb
                         + " "

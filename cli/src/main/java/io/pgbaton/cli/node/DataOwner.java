@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ record DataOwner(int user, int group) {
                     (int) Files.getAttribute(there, "unix:uid"),
                     (int) Files.getAttribute(there, "unix:gid"));
         } catch (IOException e) {
-            throw new CommandException("cannot determine the owner of " + there + ": " + e, e);
+            throw new PreparationException("cannot determine the owner of " + there + ": " + e, e);
         }
     }
 
@@ -55,14 +54,14 @@ record DataOwner(int user, int group) {
             again.environment().remove("HOME");
             return OptionalInt.of(again.start().waitFor());
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot switch to the user that owns the data directory: "
                             + e
                             + "; run the command as that user",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException(
+            throw new PreparationException(
                     "interrupted; run the command again before starting PostgreSQL", e);
         }
     }

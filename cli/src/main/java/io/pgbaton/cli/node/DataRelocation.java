@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -51,13 +50,13 @@ final class DataRelocation {
     /**
      * Checks that a directory contains no mount point, which could be neither moved nor deleted.
      *
-     * @throws CommandException if it contains one
+     * @throws PreparationException if it contains one
      */
     static void requireNoMountPointIn(Path folder) {
         mountPointIn(folder, mountPoints())
                 .ifPresent(
                         point -> {
-                            throw new CommandException(
+                            throw new PreparationException(
                                     point
                                             + " is a mount point inside the data directory, so the data cannot be replaced;"
                                             + " mount it elsewhere, replace it with a symbolic link, and run the command again");
@@ -78,7 +77,7 @@ final class DataRelocation {
                     .map(line -> line.split(" ", 6)[4])
                     .toList();
         } catch (IOException e) {
-            throw new CommandException("cannot read /proc/self/mountinfo: " + e, e);
+            throw new PreparationException("cannot read /proc/self/mountinfo: " + e, e);
         }
     }
 
@@ -88,7 +87,7 @@ final class DataRelocation {
             Path real = Files.exists(folder) ? folder.toRealPath() : folder;
             return real.toString().replace("\\", "\\134").replace(" ", "\\040");
         } catch (IOException e) {
-            throw new CommandException("cannot read " + folder + ": " + e, e);
+            throw new PreparationException("cannot read " + folder + ": " + e, e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,11 +110,11 @@ final class DataReplacement {
      * Moves the old data from {@link WorkingPaths#previousData} back into place, and deletes the
      * copy that had replaced it.
      *
-     * @throws CommandException if the old data was deleted
+     * @throws PreparationException if the old data was deleted
      */
     void restorePreviousData() {
         if (!Files.exists(paths.previousData())) {
-            throw new CommandException(
+            throw new PreparationException(
                     "the node's old data was deleted, so the restore cannot be undone; run a new restore");
         }
         try {

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,7 @@ final class FirstCopy {
     /**
      * Takes the base backup.
      *
-     * @throws CommandException if it fails; the data directory is then as it was before
+     * @throws PreparationException if it fails; the data directory is then as it was before
      */
     void take(ClusterSpec.Node source, ClusterSpec spec, PostgresTools binaries) {
         boolean taken = false;
@@ -50,7 +49,7 @@ final class FirstCopy {
             }
         }
         if (!taken) {
-            throw new CommandException(
+            throw new PreparationException(
                     "the base backup of %s failed, and %s is unchanged; correct the error that pg_basebackup reported, and run this again"
                             .formatted(source.name(), data));
         }
@@ -105,8 +104,8 @@ final class FirstCopy {
         }
     }
 
-    private CommandException failure(IOException e) {
-        return new CommandException(
+    private PreparationException failure(IOException e) {
+        return new PreparationException(
                 "cannot write to " + data + ": " + e + "; run the command as the user that owns it",
                 e);
     }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Fork;
@@ -89,7 +88,7 @@ record HeldData(String node, DataDirectory directory, PostgresTools binaries) {
             }
             record(timeline);
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot set aside the WAL of "
                             + data
                             + " past the fork: "

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Fork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +52,7 @@ final class InterruptedPromotion {
             }
             directory.createStandbySignal();
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot make "
                             + directory.data()
                             + " a standby again: "

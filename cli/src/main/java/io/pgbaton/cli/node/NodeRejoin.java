@@ -1,7 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
-import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteRecord;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes a node a standby of the current primary, by rewinding or cloning its data. */
 final class NodeRejoin {
 
-    private final Pgbaton top;
+    private final PreparationContext context;
     private final Store store;
     private final DataDirectory directory;
     private final PrepareOptions options;
@@ -41,14 +39,14 @@ final class NodeRejoin {
      * @param tell receives progress messages
      */
     NodeRejoin(
-            Pgbaton top,
+            PreparationContext context,
             Store store,
             DataDirectory directory,
             PrepareOptions options,
             PreparationPlanner planner,
             SitePreparationSteps site,
             Consumer<String> tell) {
-        this.top = top;
+        this.context = context;
         this.store = store;
         this.directory = directory;
         this.options = options;
@@ -203,7 +201,7 @@ final class NodeRejoin {
         if (!binaries.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             String untouched = " failed, and this node's data is unchanged; run the command again";
-            throw new CommandException("the base backup of " + source.name() + untouched);
+            throw new PreparationException("the base backup of " + source.name() + untouched);
         }
         Optional<PreparationPlan> current = planner.replanIfUnchanged(follow);
         if (current.isEmpty()) {
@@ -247,7 +245,7 @@ final class NodeRejoin {
      */
     private void recordInEtcd(Rejoin rejoin) {
         try {
-            Key<Rejoin> key = Key.rejoin(top.cluster(store), rejoin.epoch(), node);
+            Key<Rejoin> key = Key.rejoin(context.cluster(store), rejoin.epoch(), node);
             ConfirmedWrite.put(store, key, store.get(key), rejoin);
         } catch (StoreUnavailable e) {
             tell.accept("could not record in etcd that it was " + rejoin.how().label());
@@ -255,6 +253,6 @@ final class NodeRejoin {
     }
 
     private Instant now() {
-        return top.external().clock().instant();
+        return context.clock().instant();
     }
 }

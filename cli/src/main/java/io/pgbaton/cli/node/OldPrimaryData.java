@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -83,7 +82,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
             return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
         if (!mayReclone && hasFiles()) {
-            throw new CommandException(
+            throw new PreparationException(
                     node
                             + " cannot be rewound from "
                             + source.name()
@@ -95,7 +94,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         DataFiles.deleteRecursively(work);
         binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
         if (!binaries.baseBackup(work, volumes, source, spec)) {
-            throw new CommandException(
+            throw new PreparationException(
                     "the base backup of " + source.name() + " failed; run the command again");
         }
         unmark();
@@ -112,7 +111,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         } catch (NoSuchFileException e) {
             return false;
         } catch (IOException e) {
-            throw new CommandException("cannot read " + work + ": " + e.getMessage(), e);
+            throw new PreparationException("cannot read " + work + ": " + e.getMessage(), e);
         }
     }
 
@@ -143,7 +142,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         try {
             Files.createFile(rewindFlagFile());
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot write " + rewindFlagFile() + ": " + e.getMessage(), e);
         }
     }
@@ -152,7 +151,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         try {
             Files.deleteIfExists(rewindFlagFile());
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot delete " + rewindFlagFile() + ": " + e.getMessage(), e);
         }
     }

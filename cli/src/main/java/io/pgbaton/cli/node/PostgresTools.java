@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
@@ -290,13 +289,13 @@ final class PostgresTools {
     /**
      * Reads the control file of a stopped server.
      *
-     * @throws CommandException if it cannot be read
+     * @throws PreparationException if it cannot be read
      */
     ControlFile readControlFile(Path data) {
         return tryReadControlFile(data)
                 .orElseThrow(
                         () ->
-                                new CommandException(
+                                new PreparationException(
                                         "the control file of "
                                                 + data
                                                 + " cannot be read; inspect it with pg_controldata"));
@@ -405,9 +404,9 @@ final class PostgresTools {
         }
     }
 
-    private static CommandException cannotRun(List<String> words, IOException e) {
+    private static PreparationException cannotRun(List<String> words, IOException e) {
         String program = words.getFirst();
-        return new CommandException(
+        return new PreparationException(
                 "cannot run "
                         + program
                         + ": "
@@ -416,9 +415,9 @@ final class PostgresTools {
                 e);
     }
 
-    private static CommandException interrupted(InterruptedException e) {
+    private static PreparationException interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new CommandException(
+        return new PreparationException(
                 "interrupted; run the command again before starting PostgreSQL", e);
     }
 }

@@ -1,7 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
-import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
@@ -35,7 +33,7 @@ final class PreparationLoop {
     private static final String EMPTY_PRIMARY_REMEDY =
             "restore its data directory, or force a failover: pgbaton failover --force";
 
-    private final Pgbaton top;
+    private final PreparationContext context;
     private final Store store;
     private final DataDirectory directory;
     private final PrepareOptions options;
@@ -47,49 +45,39 @@ final class PreparationLoop {
      * @param tell receives progress messages
      */
     PreparationLoop(
-            Pgbaton top,
+            PreparationContext context,
             Store store,
             DataDirectory directory,
             PrepareOptions options,
             Consumer<String> tell) {
-        this.top = top;
+        this.context = context;
         this.store = store;
         this.directory = directory;
         this.options = options;
         this.tell = tell;
         SitePreparationSteps site =
                 new SitePreparationSteps(options.node(), directory, options.newBinaries(), tell);
-        this.planner = new PreparationPlanner(top, store, directory, options, site);
-        this.rejoin = new NodeRejoin(top, store, directory, options, planner, site, tell);
+        this.planner = new PreparationPlanner(context, store, directory, options, site);
+        this.rejoin = new NodeRejoin(context, store, directory, options, planner, site, tell);
     }
 
     /** Prepares the data directory, waiting as long as necessary. */
     End prepare() {
-        String named = top.namedCluster();
+        String named = context.namedCluster();
         RestoreStep restoration =
                 new RestoreStep(
-                        options.node(),
-                        directory,
-                        options.newBinaries(),
-                        top.external().clock(),
-                        tell);
+                        options.node(), directory, options.newBinaries(), context.clock(), tell);
         UpgradeStep upgrade =
                 new UpgradeStep(
-                        options.node(),
-                        directory,
-                        options.newBinaries(),
-                        top.external().clock(),
-                        tell);
+                        options.node(), directory, options.newBinaries(), context.clock(), tell);
         while (true) {
             UpgradeStep.Turn turn;
             try {
-                turn = upgrade.runNextStep(store, named == null ? top.cluster(store) : named);
+                turn = upgrade.runNextStep(store, named == null ? context.cluster(store) : named);
             } catch (StoreUnavailable e) {
                 if (new EtcdOutage(options.node(), directory, options.newBinaries())
                         .mayStart(
-                                PreparationPlanner.describe(e),
-                                top.external().clock().instant(),
-                                tell)) {
+                                PreparationPlanner.describe(e), context.clock().instant(), tell)) {
                     directory.requireStopped();
                     return End.START_WITHOUT_ETCD;
                 }
@@ -106,7 +94,7 @@ final class PreparationLoop {
                     return End.REMOVED;
                 }
                 case AGAIN -> {
-                    top.external().sleep(POLL_MILLIS);
+                    context.sleep().accept(POLL_MILLIS);
                     continue;
                 }
                 case NONE -> {}
@@ -116,7 +104,7 @@ final class PreparationLoop {
                     return End.START;
                 }
                 case AGAIN -> {
-                    top.external().sleep(POLL_MILLIS);
+                    context.sleep().accept(POLL_MILLIS);
                     continue;
                 }
                 case NONE -> {}
@@ -125,7 +113,7 @@ final class PreparationLoop {
                 Optional<Boolean> declared = planner.isClusterDeclared(named);
                 if (declared.isEmpty()) {
                     tell.accept("is waiting: " + planner.etcdFailure());
-                    top.external().sleep(POLL_MILLIS);
+                    context.sleep().accept(POLL_MILLIS);
                     continue;
                 }
                 if (!declared.get()) {
@@ -143,7 +131,7 @@ final class PreparationLoop {
             switch (preparation.orElse(new Preparation.Wait(planner.etcdFailure()))) {
                 case Preparation.StartUnchanged(String why) -> {
                     if (directory.wasInterrupted()) {
-                        throw new CommandException(directory.interruptedRunMessage());
+                        throw new PreparationException(directory.interruptedRunMessage());
                     }
                     if (!directory.empty()) {
                         directory.requireStopped();
@@ -173,7 +161,7 @@ final class PreparationLoop {
                 }
                 case Preparation.Wait(String why) -> tell.accept("is waiting: " + why);
             }
-            top.external().sleep(POLL_MILLIS);
+            context.sleep().accept(POLL_MILLIS);
         }
     }
 
@@ -197,7 +185,7 @@ final class PreparationLoop {
     /** Performs this node's next step of an in-place restore, if there is one. */
     private RestoreStep.Turn runNextStep(RestoreStep restoration, @Nullable String named) {
         try {
-            return restoration.runNextStep(store, named == null ? top.cluster(store) : named);
+            return restoration.runNextStep(store, named == null ? context.cluster(store) : named);
         } catch (StoreUnavailable e) {
             // The node may have reported that it is stopped, so it must not start based on earlier
             // state.
@@ -229,7 +217,7 @@ final class PreparationLoop {
                             return true;
                         });
         if (!done) {
-            top.external().sleep(POLL_MILLIS);
+            context.sleep().accept(POLL_MILLIS);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.ReplicationRoutes;
@@ -51,7 +50,7 @@ record PreparationPlan(
                         .read()
                         .orElseThrow(
                                 () ->
-                                        new CommandException(
+                                        new PreparationException(
                                                 "no cluster file is stored for " + cluster));
         KnownServers servers = keys.servers(declared);
         ClusterSpec spec = keys.effectiveSpec(declared);

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Store;
@@ -14,7 +13,7 @@ final class PreparationPlanner {
 
     private static final String NO_ETCD = "etcd is unreachable";
 
-    private final Pgbaton top;
+    private final PreparationContext context;
     private final Store store;
     private final DataDirectory directory;
     private final PrepareOptions options;
@@ -22,12 +21,12 @@ final class PreparationPlanner {
     private String etcdFailure = NO_ETCD;
 
     PreparationPlanner(
-            Pgbaton top,
+            PreparationContext context,
             Store store,
             DataDirectory directory,
             PrepareOptions options,
             SitePreparationSteps site) {
-        this.top = top;
+        this.context = context;
         this.store = store;
         this.directory = directory;
         this.options = options;
@@ -46,7 +45,7 @@ final class PreparationPlanner {
 
     private PreparationPlan readPlan() {
         return PreparationPlan.at(
-                ClusterSnapshot.read(store, top.cluster(store)),
+                ClusterSnapshot.read(store, context.cluster(store)),
                 options.node(),
                 this::localState,
                 site);

@@ -2,18 +2,8 @@ package io.pgbaton.cli.node;
 
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cluster.domain.ParameterReport;
-import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.cluster.spec.UnknownEngine;
-import io.pgbaton.cluster.store.DeclaredFile;
-import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.StoreUnavailable;
-import io.pgbaton.cluster.store.Versioned;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -81,105 +71,34 @@ final class PrepareCommand implements Callable<Integer> {
                     "After a site failover, do not save a copy of a data directory with commits that the new active site lacks (docs/sites.md).")
     private boolean discard;
 
-    private String told = "";
-
     PrepareCommand(Pgbaton top) {
         this.top = top;
     }
 
     @Override
     public Integer call() {
-        DataDirectory directory = new DataDirectory(data);
-        directory.check();
-        OptionalInt asOwner = DataOwner.of(directory.data()).rerunAsOwner();
-        if (asOwner.isPresent()) {
-            return asOwner.getAsInt();
-        }
-        directory.requireStopped();
-        directory.removeCopyMark();
-        finishFirstCopy(directory);
-        if (directory.wasInterrupted()) {
-            tell("is resuming an interrupted run");
-        }
-        PrepareOptions options = new PrepareOptions(node, data, bin, reclone, discard);
-        if (ReleasedData.mayStart(directory, node)) {
-            tell("starts without etcd: its cluster was removed from pgbaton");
-            new StartParameters(directory, options.newBinaries(), this::tell).prepare(Map.of());
-            return 0;
-        }
-        try (Store store = top.store()) {
-            PreparationLoop.End end =
-                    new PreparationLoop(top, store, directory, options, this::tell).prepare();
-            if (end.exitStatus == 0) {
-                boolean withEtcd = end == PreparationLoop.End.START;
-                StartParameters parameters =
-                        new StartParameters(directory, options.newBinaries(), this::tell);
-                parameters.keepLimitsOfStandbys(node, withEtcd ? parameterReport(store) : null);
-                parameters.prepare(withEtcd ? declaredParameters(store) : Map.of());
-                if (withEtcd) {
-                    StartTokens.issue(
-                            store,
-                            () -> top.cluster(store),
-                            node,
-                            directory.data(),
-                            now(),
-                            this::tell);
-                }
-            }
-            return end.exitStatus;
-        } catch (UnknownEngine e) {
-            tell("is left unchanged: " + e.getMessage());
-            return 0;
-        }
+        PreparationContext context =
+                new PreparationContext(
+                        top::store,
+                        top.namedCluster(),
+                        this::cluster,
+                        top.external().clock(),
+                        top.external()::sleep);
+        return new NodePreparation(
+                        context, new PrepareOptions(node, data, bin, reclone, discard), this::tell)
+                .run();
     }
 
-    private Map<String, String> declaredParameters(Store store) {
+    private String cluster(Store store) {
         try {
-            return DeclaredFile.of(store, top.cluster(store))
-                    .readIfParsable()
-                    .<Map<String, String>>map(ClusterSpec::parameters)
-                    .orElse(Map.of());
-        } catch (StoreUnavailable | CommandException e) {
-            // The node's own record is enough for a rollback.
-            return Map.of();
+            return top.cluster(store);
+        } catch (CommandException e) {
+            throw new PreparationException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private @Nullable ParameterReport parameterReport(Store store) {
-        try {
-            return store.get(Key.parameters(top.cluster(store))).map(Versioned::value).orElse(null);
-        } catch (StoreUnavailable | CommandException e) {
-            return null;
-        }
-    }
-
-    private void finishFirstCopy(DataDirectory directory) {
-        FirstCopy copy = new FirstCopy(directory.data());
-        while (copy.wasInterrupted()) {
-            boolean finished =
-                    directory.withLock(
-                            this::tell,
-                            () -> {
-                                if (copy.wasInterrupted()) {
-                                    copy.finish();
-                                }
-                                return true;
-                            });
-            if (!finished) {
-                top.external().sleep(PreparationLoop.POLL_MILLIS);
-            }
-        }
-    }
-
-    private Instant now() {
-        return top.external().clock().instant();
     }
 
     private void tell(String what) {
-        if (!what.equals(told)) {
-            told = what;
-            top.err().println("pgbaton: " + node + " " + what);
-            top.err().flush();
-        }
+        top.err().println("pgbaton: " + node + " " + what);
+        top.err().flush();
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param reclone whether the operator allows the node's data to be replaced with a base backup
  * @param discard whether to skip saving a copy of data that the other site lacks
  */
-record PrepareOptions(
+public record PrepareOptions(
         String node, Path data, @Nullable Path bin, boolean reclone, boolean discard) {
 
     /** Returns a new instance, because each tracks the progress of its own base backup. */

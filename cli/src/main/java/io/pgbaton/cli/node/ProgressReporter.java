@@ -1,7 +1,6 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.UpgradeProgress;
 import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
@@ -31,7 +30,7 @@ record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupp
         Thread thread = Thread.ofVirtual().name("work-news").start(telling);
         try {
             work.accept(telling::now);
-        } catch (BackupException | CommandException e) {
+        } catch (BackupException | PreparationException e) {
             telling.now(UpgradeProgress.STUCK + e.getMessage());
             Wait.sleep(EVERY.multipliedBy(2));
         } finally {

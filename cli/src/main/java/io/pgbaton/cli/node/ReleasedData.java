@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.RemovalMarker;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,7 +12,8 @@ final class ReleasedData {
     /**
      * Returns whether the node may start without etcd; false if it has no valid marker.
      *
-     * @throws CommandException if the cluster was removed, and the node would be a second primary
+     * @throws PreparationException if the cluster was removed, and the node would be a second
+     *     primary
      */
     static boolean mayStart(DataDirectory directory, String node) {
         if (directory.empty() || directory.wasInterrupted()) {
@@ -32,7 +32,7 @@ final class ReleasedData {
                         && directory.hasSlotsOf(marker.get().promise().epoch()))) {
             return true;
         }
-        throw new CommandException(
+        throw new PreparationException(
                 "%s has no standby.signal, and is not the data directory of the primary of this removed cluster, so %s could become a second primary; make it a standby, or see \"Removing a cluster\" in docs/nodes.md"
                         .formatted(data, node));
     }

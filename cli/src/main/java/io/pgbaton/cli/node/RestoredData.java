@@ -6,7 +6,6 @@ import io.pgbaton.backup.InsufficientSpace;
 import io.pgbaton.backup.Restore;
 import io.pgbaton.backup.Restored;
 import io.pgbaton.backup.RestoredRoleUpdater;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.StandbyNames;
@@ -104,7 +103,7 @@ record RestoredData(
                             .formatted(free >> MEGABYTE, size >> MEGABYTE));
         }
         if (!binaries.baseBackup(copy, Volumes.NONE, source, spec)) {
-            throw new CommandException(
+            throw new PreparationException(
                     "the base backup of " + from + " failed; see PostgreSQL's log on this host");
         }
         directory.replacement().replaceWithStagedCopy();
@@ -143,7 +142,7 @@ record RestoredData(
 
     private void makeRoom(String why) {
         if (!order.discard()) {
-            throw new CommandException(
+            throw new PreparationException(
                     why
                             + "; free up disk space, or allow deleting the old data: pgbaton restore --discard");
         }

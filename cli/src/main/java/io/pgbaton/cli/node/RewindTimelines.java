@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +49,7 @@ record RewindTimelines(Path target, PostgresTools tools) {
         try {
             return Files.readString(file).strip().equals("15");
         } catch (IOException e) {
-            throw new CommandException("cannot read " + file + ": " + e.getMessage(), e);
+            throw new PreparationException("cannot read " + file + ": " + e.getMessage(), e);
         }
     }
 }

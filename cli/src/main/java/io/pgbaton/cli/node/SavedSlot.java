@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.SlotNames;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -73,7 +72,7 @@ final class SavedSlot {
             }
             Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot write " + file + ": " + e.getMessage() + "; run this again", e);
         }
     }

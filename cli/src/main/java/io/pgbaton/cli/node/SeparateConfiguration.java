@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +45,7 @@ final class SeparateConfiguration {
                             .formatted(libraries.replace("'", "''")));
             return Optional.of(file);
         } catch (IOException e) {
-            throw new CommandException("cannot write " + file + ": " + e, e);
+            throw new PreparationException("cannot write " + file + ": " + e, e);
         }
     }
 

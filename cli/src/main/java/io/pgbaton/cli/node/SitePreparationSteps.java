@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Rejoin;
@@ -143,7 +142,7 @@ final class SitePreparationSteps {
      * @param lost the WAL that only this node has; null if unknown
      * @param discard whether the operator has chosen to skip the copy
      * @return the path of the copy; empty if none was needed
-     * @throws CommandException if the copy cannot be created
+     * @throws PreparationException if the copy cannot be created
      */
     Optional<Path> saveDivergedCopy(
             SiteRecord.BranchPoint left, Rejoin.@Nullable Lost lost, boolean discard) {
@@ -169,7 +168,7 @@ final class SitePreparationSteps {
             tell.accept("cannot rename " + copy + ": " + e.getMessage());
         }
         DataFiles.deleteRecursively(copy);
-        throw new CommandException(
+        throw new PreparationException(
                 "%s may have commits that no other node has, and saving a copy in %s failed; free up disk space, or save %s elsewhere and run again with --discard"
                         .formatted(node, kept, directory.paths().work()));
     }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.ManagedParameters;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.spec.Parameters;
@@ -56,7 +55,7 @@ final class StartParameters {
             if (directory.isStandby()) {
                 keepLimitsOfPrimary();
             }
-        } catch (CommandException e) {
+        } catch (PreparationException e) {
             log.accept("starts without a check of spec.parameters: " + e.getMessage());
         }
     }
@@ -127,7 +126,7 @@ final class StartParameters {
                                     keepPreviousValue(name, entry.fallback(), recorded);
                                 }
                             });
-        } catch (CommandException e) {
+        } catch (PreparationException e) {
             log.accept("starts without a check of its limits: " + e.getMessage());
         }
     }

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -47,13 +46,13 @@ record StartTrial(String postgres) {
             int status = process.waitFor();
             return status == 0 ? Optional.empty() : Optional.of(firstError(errors, status));
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot run %s: %s; specify its directory with --bin"
                             .formatted(postgres, e.getMessage()),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandException("interrupted", e);
+            throw new PreparationException("interrupted", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +11,8 @@ record SystemIdentifierCheck(PostgresTools binaries) {
      * Accepts a missing data directory, and one whose system identifier matches the source's or
      * cannot be compared.
      *
-     * @throws CommandException if the data belongs to another database cluster, which a base backup
-     *     would destroy
+     * @throws PreparationException if the data belongs to another database cluster, which a base
+     *     backup would destroy
      */
     void check(String node, Path data, ClusterSpec.Node source, ClusterSpec spec) {
         if (!Files.exists(data.resolve("global/pg_control"))) {
@@ -25,7 +24,7 @@ record SystemIdentifierCheck(PostgresTools binaries) {
         }
         String own = binaries.tryReadControlFile(data).map(ControlFile::system).orElse(wanted);
         if (!own.equals(wanted)) {
-            throw new CommandException(
+            throw new PreparationException(
                     "%s belongs to a different database cluster (system identifier %s) than %s (%s), and was not changed; move it elsewhere, or replace it with --reclone"
                             .formatted(data, own, source.name(), wanted));
         }

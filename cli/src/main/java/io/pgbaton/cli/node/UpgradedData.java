@@ -1,7 +1,6 @@
 package io.pgbaton.cli.node;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.StandbyNames;
@@ -117,7 +116,7 @@ record UpgradedData(
     private void take(ClusterSpec.Node source) {
         if (!binaries.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
-            throw new CommandException(
+            throw new PreparationException(
                     "the base backup of "
                             + source.name()
                             + " failed; see PostgreSQL's log on this host and on "

@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     Optional.of(lines.get(1)).filter(line -> !line.isEmpty()).map(Path::of),
                     lines.getFirst());
         } catch (IOException e) {
-            throw new CommandException("cannot read " + file + ": " + e, e);
+            throw new PreparationException("cannot read " + file + ": " + e, e);
         }
     }
 
@@ -76,7 +75,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     Files.isSymbolicLink(log) ? Optional.of(log.toRealPath()) : Optional.empty(),
                     Files.exists(version) ? Files.readString(version).strip() : "");
         } catch (IOException e) {
-            throw new CommandException(
+            throw new PreparationException(
                     "cannot resolve the symbolic links in " + data + ": " + e, e);
         }
     }
@@ -87,7 +86,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      *
      * @param data this node's data directory; its own processes are ignored, because they may still
      *     be exiting after their server was killed
-     * @throws CommandException if another server uses one of the directories
+     * @throws PreparationException if another server uses one of the directories
      */
     void requireUnusedByOtherServers(Path data) throws IOException {
         List<Path> own = disks();
@@ -106,7 +105,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                         .findFirst()
                                         .ifPresent(
                                                 disk -> {
-                                                    throw new CommandException(
+                                                    throw new PreparationException(
                                                             disk
                                                                     + " is also used by the running server on "
                                                                     + other
@@ -134,7 +133,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      * Checks that the external WAL directory contains only WAL, because it must be emptied for a
      * base backup.
      *
-     * @throws CommandException if it contains anything else
+     * @throws PreparationException if it contains anything else
      */
     void requireOnlyWalFiles() {
         wal.ifPresent(
@@ -144,7 +143,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                                 .findFirst()
                                 .ifPresent(
                                         path -> {
-                                            throw new CommandException(
+                                            throw new PreparationException(
                                                     path
                                                             + " is not a WAL file and blocks the base backup; move it elsewhere,"
                                                             + " then run the command again");
@@ -184,7 +183,7 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.toList();
         } catch (IOException e) {
-            throw new CommandException("cannot read " + folder + ": " + e, e);
+            throw new PreparationException("cannot read " + folder + ": " + e, e);
         }
     }
 

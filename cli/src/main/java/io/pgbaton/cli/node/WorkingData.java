@@ -1,6 +1,5 @@
 package io.pgbaton.cli.node;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cluster.domain.Promise;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ final class WorkingData {
      * Saves the node's own files, settings and volume paths, then moves the data directory to
      * {@link WorkingPaths#work}.
      *
-     * @throws CommandException if a server has been started on it in the meantime
+     * @throws PreparationException if a server has been started on it in the meantime
      */
     void moveAside() {
         try {

@@ -1,11 +1,13 @@
 package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.cli.CommandConsole;
+import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.LocalTopology;
 import io.pgbaton.cluster.domain.StartOverride;
+import io.pgbaton.operations.rejoin.StartWithoutEtcd.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,23 +22,22 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdOutageTest {
 
     @TempDir private Path folder;
-    private final CommandConsole console = new CommandConsole();
+    private final TestHost host = new TestHost();
     private final List<String> told = new ArrayList<>();
 
     @Test
     void shouldStartAStandbyWhileEtcdIsUnreachable() throws IOException {
         // Given
         DataDirectory directory = standbyAt("127.0.0.1");
-        console.store.away(true);
+        host.store.away(true);
 
         // When
-        int exit = console.run("node", "prepare", "--node=pg2", "--data=" + directory.data());
+        int exit = host.prepare("pg2", directory.data(), null);
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.err())
-                .startsWith(
-                        "pgbaton: pg2 starts without etcd (etcd is unreachable): it is a standby\n");
+        assertThat(host.messages())
+                .startsWith("pg2 starts without etcd (etcd is unreachable): it is a standby\n");
     }
 
     @Test
@@ -87,10 +88,10 @@ class EtcdOutageTest {
         assertThat(mayStart(directory, Duration.ZERO)).isFalse();
 
         // When
-        int exit = allowStart(directory);
+        Result result = allowStart(directory);
 
         // Then
-        assertThat(exit).isZero();
+        assertThat(result).isEqualTo(Result.UNPROVEN);
         assertThat(mayStart(directory, Duration.ofMinutes(59))).isTrue();
         assertThat(told.getLast()).endsWith("as ann has allowed: it's \"Zoë's\" \\ rack");
         assertThat(mayStart(directory, Duration.ofMinutes(60))).isFalse();
@@ -107,8 +108,8 @@ class EtcdOutageTest {
 
         // Then
         assertThat(mayStart(directory, Duration.ZERO)).isFalse();
-        assertThat(allowStart(directory)).isOne();
-        assertThat(console.err()).contains("pg2 must not start without etcd");
+        assertThatThrownBy(() -> allowStart(directory))
+                .hasMessageContaining("pg2 must not start without etcd");
     }
 
     @Test
@@ -123,19 +124,15 @@ class EtcdOutageTest {
         assertThat(rejoined.get(StartOverride.SETTING)).isEqualTo("own");
     }
 
-    private int allowStart(DataDirectory directory) {
-        return console.run(
-                "node",
-                "allow-start",
-                "--node=pg2",
-                "--data=" + directory.data(),
-                "--author=ann",
-                "--reason=it's \"Zoë's\" \\ rack");
+    private static Result allowStart(DataDirectory directory) {
+        return new StartPermission("pg2", directory.data(), null)
+                .grant("ann", "it's \"Zoë's\" \\ rack", Samples.NOW)
+                .result();
     }
 
     private boolean mayStart(DataDirectory directory, Duration later) {
         return new EtcdOutage("pg2", directory, new PostgresTools(null))
-                .mayStart("no etcd", CommandConsole.NOW.plus(later), told::add);
+                .mayStart("no etcd", Samples.NOW.plus(later), told::add);
     }
 
     private DataDirectory standbyAt(String address) throws IOException {

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoreAccessDenied;
@@ -22,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 class PrepareAloneTest {
 
     @TempDir private Path folder;
-    private final CommandConsole console = new CommandConsole();
+    private final TestHost host = new TestHost();
     private Path data;
 
     @BeforeEach
     void anOldPrimary() throws IOException {
-        console.store
-                .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW))
+        host.store
+                .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology());
         data = Files.createDirectory(folder.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
@@ -51,12 +50,12 @@ class PrepareAloneTest {
         assertThat(psql.toFile().setExecutable(true)).isTrue();
 
         // When
-        int exit = prepare("--reclone", "--bin", bin.toString());
+        int exit = host.prepare(new PrepareOptions("pg1", data, bin, true, false));
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err())
-                .endsWith("pgbaton: a server is running on " + data + "; stop it first\n");
+        assertThat(host.messages())
+                .endsWith("a server is running on " + data + "; stop it first\n");
         assertThat(data.resolve("PG_VERSION")).hasContent("17\n");
     }
 
@@ -64,7 +63,7 @@ class PrepareAloneTest {
     void shouldWaitForAnotherRunAndLeaveItsWorkAsItIs() throws IOException {
         // Given
         Optional<DataDirectoryLock> another = new DataDirectory(data).lock();
-        console.whileWaiting =
+        host.whileWaiting =
                 () -> {
                     made(data.resolve("standby.signal"));
                     another.orElseThrow().close();
@@ -75,11 +74,11 @@ class PrepareAloneTest {
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.err())
+        assertThat(host.messages())
                 .isEqualTo(
                         """
-                        pgbaton: pg1 is waiting: another run of node prepare is using its data directory
-                        pgbaton: pg1 starts unchanged: it is a standby; the coordinator will point it to the primary
+                        pg1 is waiting: another run of node prepare is using its data directory
+                        pg1 starts unchanged: it is a standby; the coordinator will point it to the primary
                         """);
         assertThat(data.resolve("PG_VERSION")).hasContent("17\n");
     }
@@ -88,16 +87,16 @@ class PrepareAloneTest {
     void shouldReportWhyEtcdDeniesAccess() {
         // Given
         made(data.resolve("standby.signal"));
-        console.store.away(new StoreAccessDenied("127.0.0.1:2379 asks for a user", null));
-        console.whileWaiting = () -> console.store.away(false);
+        host.store.away(new StoreAccessDenied("127.0.0.1:2379 asks for a user", null));
+        host.whileWaiting = () -> host.store.away(false);
 
         // When
         int exit = prepare();
 
         // Then
         assertThat(exit).isZero();
-        assertThat(console.err())
-                .startsWith("pgbaton: pg1 is waiting: etcd: 127.0.0.1:2379 asks for a user;");
+        assertThat(host.messages())
+                .startsWith("pg1 is waiting: etcd: 127.0.0.1:2379 asks for a user;");
     }
 
     private static void made(Path file) {
@@ -108,10 +107,7 @@ class PrepareAloneTest {
         }
     }
 
-    private int prepare(String... more) {
-        String[] words = {"node", "prepare", "--node", "pg1", "--data", data.toString()};
-        String[] all = java.util.Arrays.copyOf(words, words.length + more.length);
-        System.arraycopy(more, 0, all, words.length, more.length);
-        return console.run(all);
+    private int prepare() {
+        return host.prepare("pg1", data, null);
     }
 }

@@ -2,8 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
@@ -32,13 +30,13 @@ class PrepareEmptyTest {
             """;
 
     @TempDir private Path folder;
-    private final CommandConsole console = new CommandConsole();
+    private final TestHost host = new TestHost();
     private Path data;
 
     @BeforeEach
     void aCluster() throws IOException {
-        console.store
-                .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW))
+        host.store
+                .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology());
         data = folder.resolve("data");
         program("psql", "echo 7");
@@ -55,7 +53,7 @@ class PrepareEmptyTest {
         int exit = prepare("pg3");
 
         // Then
-        assertThat(exit).as(console.err()).isZero();
+        assertThat(exit).as(host.messages()).isZero();
         assertStandby();
         assertThat(folder.resolve(existing)).isDirectory();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
@@ -75,7 +73,7 @@ class PrepareEmptyTest {
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("the base backup of pg2 failed", "is unchanged");
+        assertThat(host.messages()).contains("the base backup of pg2 failed", "is unchanged");
         assertThat(files()).isEqualTo(before);
     }
 
@@ -92,7 +90,7 @@ class PrepareEmptyTest {
         int exit = prepare("pg3");
 
         // Then
-        assertThat(exit).as(console.err()).isZero();
+        assertThat(exit).as(host.messages()).isZero();
         assertStandby();
         assertThat(staging).doesNotExist();
     }
@@ -107,7 +105,7 @@ class PrepareEmptyTest {
         int exit = prepare("pg3");
 
         // Then
-        assertThat(exit).as(console.err()).isZero();
+        assertThat(exit).as(host.messages()).isZero();
         assertStandby();
     }
 
@@ -115,16 +113,16 @@ class PrepareEmptyTest {
     void shouldKeepThePrimaryWaitingWithAnEmptyDirectory() throws IOException {
         // Given
         Files.createDirectory(data);
-        console.whileWaiting =
+        host.whileWaiting =
                 () -> {
-                    throw new CommandException("stopped by the test");
+                    throw new PreparationException("stopped by the test");
                 };
 
         // When
         prepare("pg2");
 
         // Then
-        assertThat(console.err())
+        assertThat(host.messages())
                 .contains("pg2 is waiting: it is the primary of epoch", "is empty");
         assertThat(data).isEmptyDirectory();
     }
@@ -152,8 +150,6 @@ class PrepareEmptyTest {
     }
 
     private int prepare(String node) {
-        String bin = folder.resolve("bin").toString();
-        return console.run(
-                "node", "prepare", "--node", node, "--data", data.toString(), "--bin", bin);
+        return host.prepare(node, data, folder.resolve("bin"));
     }
 }

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
@@ -17,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrepareSealTest {
 
     @TempDir private Path folder;
-    private final CommandConsole console = new CommandConsole();
+    private final TestHost host = new TestHost();
 
     /**
      * With the topology from before the seal and the journal from after it, the old primary would
@@ -27,27 +26,17 @@ class PrepareSealTest {
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldNeverMistakeTheOldPrimaryForThePrimary(int reads) throws IOException {
         // Given
-        console.store.put(
-                Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW));
-        Samples.sealedAfterReads(console.store, reads);
+        host.store.put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW));
+        Samples.sealedAfterReads(host.store, reads);
         Path data = Files.createDirectory(folder.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
         Path noPrograms = folder.resolve("bin");
 
         // When
-        int exit =
-                console.run(
-                        "node",
-                        "prepare",
-                        "--node",
-                        "pg1",
-                        "--data",
-                        data.toString(),
-                        "--bin",
-                        noPrograms.toString());
+        int exit = host.prepare("pg1", data, noPrograms);
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).contains("cannot run").doesNotContain("starts unchanged");
+        assertThat(host.messages()).contains("cannot run").doesNotContain("starts unchanged");
     }
 }

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
@@ -46,7 +45,7 @@ class SitePreparationStepsTest {
                                 new StoredSpec(
                                         SiteText.forSite(ClusterFiles.twoSitesText(""), "a"),
                                         "ann",
-                                        CommandConsole.NOW));
+                                        Samples.NOW));
 
         // When
         PreparationPlan plan =

@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
@@ -46,12 +45,7 @@ class StartTokensTest {
     void shouldOnlyReportATokenThatCannotBeWritten() {
         // When
         StartTokens.issue(
-                store,
-                () -> "orders",
-                "pg3",
-                data.resolve("missing"),
-                CommandConsole.NOW,
-                reported::add);
+                store, () -> "orders", "pg3", data.resolve("missing"), Samples.NOW, reported::add);
 
         // Then
         assertThat(reported)
@@ -62,7 +56,7 @@ class StartTokensTest {
     }
 
     private String issue() {
-        StartTokens.issue(store, () -> "orders", "pg3", data, CommandConsole.NOW, reported::add);
+        StartTokens.issue(store, () -> "orders", "pg3", data, Samples.NOW, reported::add);
         return store.get(Key.startToken("orders", "pg3")).orElseThrow().value().token();
     }
 }

@@ -3,7 +3,6 @@ package io.pgbaton.cli.node;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
@@ -34,7 +33,7 @@ class SystemIdentifierCheckTest {
         program("pg_controldata", "echo 'Database system identifier:  666'");
 
         assertThatThrownBy(this::check)
-                .isInstanceOf(CommandException.class)
+                .isInstanceOf(PreparationException.class)
                 .hasMessageContaining(
                         "belongs to a different database cluster (system identifier 666) than pg2 (7000)");
     }

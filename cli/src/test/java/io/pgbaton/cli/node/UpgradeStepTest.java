@@ -2,7 +2,6 @@ package io.pgbaton.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cli.Samples;
 import io.pgbaton.cli.node.UpgradeStep.Turn;
 import io.pgbaton.cluster.domain.MajorUpgrade;
@@ -33,7 +32,7 @@ class UpgradeStepTest {
 
     @BeforeEach
     void aSideThatIsBeingRemoved() throws IOException {
-        store.put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW))
+        store.put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(
                         Key.majorUpgrade("orders"),
                         Samples.upgrade().withState(MajorUpgrade.State.REMOVING, null));
@@ -89,7 +88,7 @@ class UpgradeStepTest {
                         NODE,
                         new DataDirectory(data),
                         new PostgresTools(null),
-                        InstantSource.fixed(CommandConsole.NOW),
+                        InstantSource.fixed(Samples.NOW),
                         this::receive)
                 .runNextStep(store, "orders");
     }

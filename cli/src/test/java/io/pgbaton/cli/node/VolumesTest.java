@@ -3,7 +3,6 @@ package io.pgbaton.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.cli.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ class VolumesTest {
         try {
             volumes.requireUnusedByOtherServers(living);
             assertThatThrownBy(() -> volumes.requireUnusedByOtherServers(copy))
-                    .isInstanceOf(CommandException.class)
+                    .isInstanceOf(PreparationException.class)
                     .hasMessageStartingWith(
                             log + " is also used by the running server on " + living);
         } finally {
@@ -88,7 +87,7 @@ class VolumesTest {
 
         // When / Then
         assertThatThrownBy(volumes::deleteServerFiles)
-                .isInstanceOf(CommandException.class)
+                .isInstanceOf(PreparationException.class)
                 .hasMessageStartingWith(invoices + " is not a WAL file");
         assertThat(log.resolve("00000002.history")).exists();
     }
