@@ -21,6 +21,9 @@
     <module>libs/connect</module>
     <module>libs/backup</module>
     <module>libs/operations</module>
+    <module>libs/node</module>
+    <module>libs/check</module>
+    <module>libs/measure</module>
     <module>libs/http</module>
     <module>health-monitor</module>
     <module>failover-coordinator</module>
@@ -135,6 +138,21 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>pgbaton-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>pgbaton-check</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>pgbaton-measure</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.pgbaton</groupId>

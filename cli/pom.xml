@@ -35,6 +35,18 @@
       <artifactId>pgbaton-operations</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-check</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-measure</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -90,6 +90,7 @@
                 <include>io/pgbaton/cluster/spec/ClusterFiles.class</include>
                 <include>io/pgbaton/cluster/spec/MinimalFile.class</include>
                 <include>io/pgbaton/cluster/store/MemoryStore*.class</include>
+                <include>io/pgbaton/cluster/store/Samples.class</include>
                 <include>io/pgbaton/cluster/tls/NewCertificate*.class</include>
                 <include>io/pgbaton/cluster/waiting/*.class</include>
               </includes>
@@ -102,7 +103,7 @@
 
   <profiles>
     <profile>
-      <!-- ./mvnw -Pmutation -pl events,libs/cluster,libs/http,libs/operations,failover-coordinator verify -->
+      <!-- ./mvnw -Pmutation -pl events,libs/cluster,libs/http,libs/operations,libs/node,failover-coordinator verify -->
       <id>mutation</id>
       <properties>
         <!-- Set -Dmutation.classes=... to mutate only some of the classes. -->

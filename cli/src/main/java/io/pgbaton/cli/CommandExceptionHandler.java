@@ -1,10 +1,10 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cli.node.PreparationException;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.store.StoreAccessDenied;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.node.PreparationException;
 import io.pgbaton.operations.requests.RequestFailedException;
 import picocli.CommandLine;
 

@@ -1,5 +1,6 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.check.ClusterCheck;
 import io.pgbaton.cli.events.EventFeed;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
@@ -10,7 +11,6 @@ import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.operations.apply.AdoptionPreview;
-import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorReport;
 import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.time.Clock;

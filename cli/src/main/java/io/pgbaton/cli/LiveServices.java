@@ -1,5 +1,6 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.check.ClusterCheck;
 import io.pgbaton.cli.events.EventFeed;
 import io.pgbaton.cli.events.KafkaFeed;
 import io.pgbaton.cluster.access.Brokers;
@@ -13,7 +14,6 @@ import io.pgbaton.connect.etcd.EtcdTimings;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.postgres.LibpqDialer;
 import io.pgbaton.operations.apply.AdoptionPreview;
-import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorClient;
 import io.pgbaton.operations.status.MonitorReport;
 import io.pgbaton.operations.upgrade.InactiveSideStatus;

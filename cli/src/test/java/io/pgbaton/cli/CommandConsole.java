@@ -1,5 +1,6 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.check.ClusterCheck;
 import io.pgbaton.cli.events.EventFeed;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
@@ -7,13 +8,13 @@ import io.pgbaton.cluster.access.HttpAccess;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.apply.AdoptionPreview;
-import io.pgbaton.operations.check.ClusterCheck;
 import io.pgbaton.operations.status.MonitorReport;
 import io.pgbaton.operations.upgrade.InactiveSideStatus;
 import java.io.PrintWriter;

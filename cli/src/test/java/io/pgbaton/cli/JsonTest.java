@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.io.IOException;
 import java.nio.file.Files;

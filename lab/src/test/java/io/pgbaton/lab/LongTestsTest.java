@@ -64,7 +64,7 @@ class LongTestsTest {
         "libs/cluster/src/main/java/io/pgbaton/cluster/domain/Epoch.java, recovery sites",
         "libs/connect/src/main/java/io/pgbaton/connect/node/ControlSession.java, recovery upgrade sites dns versions",
         "libs/http/src/main/java/io/pgbaton/http/TokenCheck.java, dns",
-        "libs/operations/src/main/java/io/pgbaton/operations/check/ClusterCheck.java, check",
+        "libs/check/src/main/java/io/pgbaton/check/ClusterCheck.java, check",
         "share/grants.sql, recovery versions",
         "k8s/images/pgbaton-pgpool, kubernetes",
         "operator/src/main/resources/application.properties, kubernetes",

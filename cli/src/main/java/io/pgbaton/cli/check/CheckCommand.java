@@ -1,11 +1,11 @@
 package io.pgbaton.cli.check;
 
+import io.pgbaton.check.CheckReport;
+import io.pgbaton.check.ClusterCheck;
+import io.pgbaton.check.Draft;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.UsageException;
-import io.pgbaton.operations.check.CheckReport;
-import io.pgbaton.operations.check.ClusterCheck;
-import io.pgbaton.operations.check.Draft;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

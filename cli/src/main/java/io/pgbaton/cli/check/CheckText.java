@@ -1,9 +1,9 @@
 package io.pgbaton.cli.check;
 
+import io.pgbaton.check.CheckReport;
+import io.pgbaton.check.ClusterCheck;
+import io.pgbaton.check.Words;
 import io.pgbaton.cli.Table;
-import io.pgbaton.operations.check.CheckReport;
-import io.pgbaton.operations.check.ClusterCheck;
-import io.pgbaton.operations.check.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.check;
 
+import io.pgbaton.check.CheckReport;
 import io.pgbaton.operations.adoption.ServerVersion;
-import io.pgbaton.operations.check.CheckReport;
 import java.util.Objects;
 
 /** Recommends what to do after {@code pgbaton check}. */

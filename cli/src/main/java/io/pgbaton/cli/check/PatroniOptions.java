@@ -1,10 +1,10 @@
 package io.pgbaton.cli.check;
 
+import io.pgbaton.check.PatroniAccess;
 import io.pgbaton.cli.UsageException;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.tls.TlsFiles;
 import io.pgbaton.cluster.tls.UnusablePem;
-import io.pgbaton.operations.check.PatroniAccess;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -3,6 +3,7 @@ package io.pgbaton.cli.node;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
+import io.pgbaton.node.StartPermission;
 import io.pgbaton.operations.rejoin.StartWithoutEtcd.Decision;
 import io.pgbaton.operations.rejoin.StartWithoutEtcd.Result;
 import java.nio.file.Path;

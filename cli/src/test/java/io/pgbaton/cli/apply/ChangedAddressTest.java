@@ -3,13 +3,13 @@ package io.pgbaton.cli.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.operations.audit.AuditLog;

@@ -2,10 +2,10 @@ package io.pgbaton.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.check.CheckReport;
+import io.pgbaton.check.ClusterCheck;
+import io.pgbaton.check.Draft;
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.operations.check.CheckReport;
-import io.pgbaton.operations.check.ClusterCheck;
-import io.pgbaton.operations.check.Draft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

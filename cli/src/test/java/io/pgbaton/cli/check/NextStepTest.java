@@ -2,7 +2,7 @@ package io.pgbaton.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.operations.check.CheckReport;
+import io.pgbaton.check.CheckReport;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

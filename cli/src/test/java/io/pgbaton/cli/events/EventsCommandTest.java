@@ -3,7 +3,7 @@ package io.pgbaton.cli.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.events.Envelope;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.PoolApplied;

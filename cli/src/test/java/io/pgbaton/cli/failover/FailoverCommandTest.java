@@ -3,7 +3,6 @@ package io.pgbaton.cli.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FailoverReport;
 import io.pgbaton.cluster.domain.ForcedFailoverRequest;
@@ -14,6 +13,7 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Refusal;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.util.ArrayList;
 import java.util.List;

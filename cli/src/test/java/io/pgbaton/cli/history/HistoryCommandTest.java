@@ -3,13 +3,13 @@ package io.pgbaton.cli.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,10 +3,10 @@ package io.pgbaton.cli.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.RestoredKeysFlag;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.operations.access.ApiTokens;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package io.pgbaton.cli.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.PatroniMembers;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.operations.migration.Migration;
 import io.pgbaton.operations.migration.MigrationRequest;

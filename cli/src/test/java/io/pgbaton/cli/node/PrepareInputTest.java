@@ -3,8 +3,8 @@ package io.pgbaton.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,12 +3,12 @@ package io.pgbaton.cli.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.RestartRequest;
 import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.RestartRequest.State;
 import io.pgbaton.cluster.domain.RestartRequest.Step;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.util.List;
 import java.util.function.UnaryOperator;

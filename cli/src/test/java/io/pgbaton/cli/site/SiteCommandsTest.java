@@ -3,7 +3,6 @@ package io.pgbaton.cli.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.SiteActivationRequest;
@@ -12,6 +11,7 @@ import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.SiteText;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.pgbaton.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Hold;
@@ -15,6 +14,7 @@ import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
 import io.pgbaton.cluster.store.Refusal;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.status.MonitorReport;

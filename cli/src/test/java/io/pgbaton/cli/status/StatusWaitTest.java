@@ -4,13 +4,13 @@ import static io.pgbaton.cli.CommandConsole.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.operations.status.MonitorReport;

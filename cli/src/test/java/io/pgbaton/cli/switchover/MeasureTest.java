@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;
-import io.pgbaton.operations.measure.ClientFigures;
-import io.pgbaton.operations.measure.Limits;
-import io.pgbaton.operations.measure.MeasuredSwitchover;
+import io.pgbaton.cluster.store.Samples;
+import io.pgbaton.measure.ClientFigures;
+import io.pgbaton.measure.Limits;
+import io.pgbaton.measure.MeasuredSwitchover;
 import io.pgbaton.operations.status.MonitorReport;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

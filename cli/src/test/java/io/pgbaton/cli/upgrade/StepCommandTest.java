@@ -3,11 +3,11 @@ package io.pgbaton.cli.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cli.Samples;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

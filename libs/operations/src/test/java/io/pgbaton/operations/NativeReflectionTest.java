@@ -16,7 +16,6 @@ import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.events.EventType;
 import io.pgbaton.operations.eventtext.EventPage;
-import io.pgbaton.operations.measure.MeasuredSwitchover;
 import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
@@ -57,7 +56,6 @@ class NativeReflectionTest {
         }
         Arrays.stream(EventType.values()).forEach(type -> add(type.record(), written));
         add(ClusterStatus.class, written);
-        add(MeasuredSwitchover.class, written);
         add(ManagedParameters.class, written);
         add(LocalTopology.class, written);
         add(StartOverride.class, written);

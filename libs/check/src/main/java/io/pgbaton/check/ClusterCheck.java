@@ -1,0 +1,147 @@
+package io.pgbaton.check;
+
+import io.pgbaton.cluster.access.ConnectionString;
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.node.Addresses;
+import io.pgbaton.connect.node.ConnectionStringLogin;
+import io.pgbaton.connect.node.NodeDialer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a cluster that is run by any failover manager or none, for {@code pgbaton check}. Changes
+ * nothing.
+ */
+public final class ClusterCheck {
+
+    private static final Duration RESOLVER = Duration.ofSeconds(2);
+
+    private ClusterCheck() {}
+
+    /**
+     * The parameters of a check.
+     *
+     * @param name the cluster's name in the generated cluster file; null to choose one
+     *     automatically
+     * @param allowedDifferences names of intended differences between the servers
+     */
+    public record Request(
+            ConnectionStringLogin login,
+            PatroniAccess patroni,
+            @Nullable String name,
+            List<String> allowedDifferences) {}
+
+    /** The outcome of a check. */
+    public sealed interface Outcome {}
+
+    /** At least one server responded. */
+    public record Seen(CheckReport report, Draft draft) implements Outcome {}
+
+    /**
+     * No server could be queried.
+     *
+     * @param causes the servers that failed, grouped by error message
+     * @param password whether any server requires a password, or rejected the given one
+     */
+    public record Unseen(Map<String, List<String>> causes, boolean password) implements Outcome {}
+
+    /** Discovers and queries the cluster's servers, and returns the report. */
+    public static Outcome run(NodeDialer dialer, Request request, Instant now) {
+        ReadOnlyQueries visits = new ReadOnlyQueries(dialer, request.login());
+        Discovery discovery = new Discovery(visits);
+        List<NodeAddress> named = request.login().string().servers();
+        ServerSnapshots first = discovery.discoverFrom(named);
+        if (first.all().isEmpty()) {
+            Map<String, List<String>> causes = new LinkedHashMap<>();
+            first.unreached()
+                    .forEach(
+                            (address, why) ->
+                                    causes.computeIfAbsent(why, _ -> new ArrayList<>())
+                                            .add(address.node()));
+            return new Unseen(causes, discovery.passwordRefused());
+        }
+        List<ServerSnapshot> own = DiscoveredCluster.selectMajorityCluster(first);
+        Databases databases = databases(visits, own);
+        FailoverManager lead = lead(visits, discovery, own, databases, request.patroni());
+        ServerSnapshots all = discovery.discoverFrom(addresses(lead.members()));
+        if (own.stream().allMatch(ServerSnapshot::standby)) {
+            // The primary may have been found only through the manager's member list.
+            databases = databases(visits, DiscoveredCluster.selectMajorityCluster(all));
+        }
+        DiscoveredCluster lineup =
+                DiscoveredCluster.of(
+                        all.with(
+                                Positions.read(
+                                        visits, DiscoveredCluster.selectMajorityCluster(all))),
+                        lead.members());
+        CheckReport report =
+                new Assessment(
+                                lineup,
+                                lead,
+                                databases,
+                                ServerRules.Comparison.of(visits, request.allowedDifferences()))
+                        .report(
+                                named,
+                                host ->
+                                        new Addresses()
+                                                .resolveWithin(host, RESOLVER).stream().findFirst(),
+                                now);
+        return new Seen(report, Draft.of(lineup, lead, request.name()));
+    }
+
+    private static Databases databases(ReadOnlyQueries visits, List<ServerSnapshot> own) {
+        return own.stream()
+                .filter(sight -> !sight.standby())
+                .findFirst()
+                .map(primary -> Databases.of(visits, primary))
+                .orElse(Databases.NONE);
+    }
+
+    private static FailoverManager lead(
+            ReadOnlyQueries visits,
+            Discovery discovery,
+            List<ServerSnapshot> own,
+            Databases databases,
+            PatroniAccess api) {
+        List<ServerSnapshot> primaryFirst =
+                own.stream().sorted(Comparator.comparing(ServerSnapshot::standby)).toList();
+        List<ServerSnapshot> patronis =
+                primaryFirst.stream()
+                        .filter(sight -> sight.hasSessionWithPrefix(PatroniManager.NAME))
+                        .toList();
+        if (!patronis.isEmpty() || api.url() != null || api.requiresTls()) {
+            return PatroniApiReader.read(patronis.isEmpty() ? primaryFirst : patronis, api);
+        }
+        Optional<OtherManager> other = OtherManager.among(own);
+        if (other.isPresent() && !other.get().leavesSettings()) {
+            return other.get();
+        }
+        Optional<RepmgrManager> repmgr =
+                RepmgrReader.detect(visits, own, databases)
+                        .map(reader -> reader.read(primaryFirst.getFirst(), discovery));
+        if (repmgr.isPresent() && (other.isEmpty() || !repmgr.get().daemonsStopped())) {
+            return repmgr.get();
+        }
+        if (other.isPresent()) {
+            return other.get();
+        }
+        // If Patroni wrote the configuration, it is stopped or its sessions have another name.
+        return own.stream().anyMatch(sight -> sight.marked("patroni"))
+                ? PatroniApiReader.read(primaryFirst, api)
+                : new NoManager();
+    }
+
+    private static List<NodeAddress> addresses(List<ClusterSpec.Node> members) {
+        return members.stream()
+                .map(member -> ConnectionString.addressOf(member.host(), member.port()))
+                .toList();
+    }
+}

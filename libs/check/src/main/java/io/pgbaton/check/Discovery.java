@@ -1,0 +1,119 @@
+package io.pgbaton.check;
+
+import io.pgbaton.cluster.access.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Discovers all servers of a cluster from a few known ones, by following replication connections
+ * upstream and downstream. Not thread-safe.
+ */
+final class Discovery {
+
+    /**
+     * The maximum number of addresses to try. No cluster has more, even counting each server's
+     * aliases.
+     */
+    private static final int MOST = 128;
+
+    private final ReadOnlyQueries visits;
+    private final Map<String, ServerSnapshot> seen = new LinkedHashMap<>();
+    private final Map<NodeAddress, String> ids = new HashMap<>();
+    private final Map<NodeAddress, String> unreached = new LinkedHashMap<>();
+    private final Set<NodeAddress> rejected = new HashSet<>();
+    private boolean passwordRefused;
+
+    /** The cluster's system identifier; null until one of the specified servers has responded. */
+    private @Nullable String system;
+
+    Discovery(ReadOnlyQueries visits) {
+        this.visits = visits;
+    }
+
+    /** Continues the discovery from the given addresses, and returns all servers found so far. */
+    ServerSnapshots discoverFrom(Collection<NodeAddress> addresses) {
+        for (List<NodeAddress> next = unasked(addresses.stream());
+                !next.isEmpty();
+                next = unasked(leads())) {
+            ReadOnlyQueries.mapConcurrently(
+                            next,
+                            MOST,
+                            address ->
+                                    visits.queryServer(
+                                            address,
+                                            session -> ServerSnapshotReader.read(address, session)))
+                    .forEach(this::note);
+            if (system == null && !seen.isEmpty()) {
+                system = DiscoveredCluster.selectMajorityCluster(sights()).getFirst().system();
+            }
+        }
+        return sights();
+    }
+
+    /** Returns whether any server requires a password, or rejected the given one. */
+    boolean passwordRefused() {
+        return passwordRefused;
+    }
+
+    private void note(NodeAddress address, ReadOnlyQueries.Answer<ServerSnapshot> answer) {
+        ServerSnapshot sight = answer.value();
+        if (sight == null) {
+            unreached.put(address, answer.cause());
+            passwordRefused |= answer.passwordRefused();
+            if (answer.rejected()) {
+                rejected.add(address);
+            }
+        } else if (system != null && !system.equals(sight.system())) {
+            unreached.put(address, "the server at that address belongs to another cluster");
+        } else {
+            ids.put(address, sight.id());
+            seen.putIfAbsent(sight.id(), sight);
+        }
+    }
+
+    private List<NodeAddress> unasked(Stream<NodeAddress> addresses) {
+        return addresses
+                .filter(address -> !ids.containsKey(address) && !unreached.containsKey(address))
+                .distinct()
+                .limit(MOST - ids.size() - unreached.size())
+                .toList();
+    }
+
+    private Stream<NodeAddress> leads() {
+        List<NodeAddress> leads = new ArrayList<>();
+        for (ServerSnapshot sight : seen.values()) {
+            ServerSnapshot.Receiver receiver = sight.receiver();
+            if (receiver != null && sight.system().equals(system)) {
+                leads.addAll(ServerSnapshots.upstreams(sight, receiver));
+            }
+        }
+        Streams streams = Streams.among(sights());
+        Stream.concat(
+                        streams.loose().stream(),
+                        streams.ambiguous().values().stream().flatMap(List::stream))
+                .filter(flow -> flow.upstream().system().equals(system))
+                .forEach(
+                        flow ->
+                                leads.addAll(
+                                        ServerSnapshots.possibleStandbyAddresses(
+                                                flow.upstream(), flow.sender())));
+        return leads.stream();
+    }
+
+    private ServerSnapshots sights() {
+        return new ServerSnapshots(
+                List.copyOf(seen.values()),
+                Map.copyOf(ids),
+                new LinkedHashMap<>(unreached),
+                Set.copyOf(rejected),
+                Positions.UNKNOWN);
+    }
+}

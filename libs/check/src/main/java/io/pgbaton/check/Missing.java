@@ -1,0 +1,113 @@
+package io.pgbaton.check;
+
+import io.pgbaton.cluster.access.ConnectionString;
+import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.readiness.ReadinessFinding;
+import io.pgbaton.operations.readiness.WalRetention;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Reports the servers that appear to exist but could not be queried. Performs no I/O. */
+final class Missing {
+
+    private Missing() {}
+
+    /**
+     * Records a finding for each server that could not be queried or belongs to another cluster.
+     *
+     * @param named the servers listed in the connection string
+     */
+    static void recordFindings(
+            DiscoveredCluster lineup, FailoverManager lead, List<NodeAddress> named, Notes notes) {
+        ServerSnapshots sights = lineup.sights();
+        Set<String> told = new HashSet<>();
+        for (NodeAddress address : named) {
+            String why = sights.unreached().get(address);
+            if (why != null) {
+                told.add(address.host());
+                notes.unknown(
+                        address.node(),
+                        "the state of this server, because it could not be queried: " + why);
+            }
+        }
+        List<String> present = Words.names(lineup.servers());
+        for (ClusterSpec.Node member : lead.members()) {
+            NodeAddress address = ConnectionString.addressOf(member.host(), member.port());
+            String why = sights.unreached().get(address);
+            if (why != null && !present.contains(member.name()) && !named.contains(address)) {
+                told.add(member.host());
+                notes.unknown(
+                        member.name(),
+                        "the state of this server, because it could not be queried at %s: %s"
+                                .formatted(address.node(), why));
+            }
+        }
+        for (Streams.Flow flow : lineup.loose()) {
+            if (!told.contains(flow.sender().address())) {
+                notes.unknown(ReadinessFinding.CLUSTER, loose(lineup, flow));
+            }
+        }
+        lineup.others()
+                .forEach(
+                        other ->
+                                notes.add(
+                                        ReadinessFinding.weak(
+                                                other.address().node(),
+                                                "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
+        lineup.primaries().forEach(primary -> reportInactiveSlots(primary, lineup, notes));
+    }
+
+    private static String loose(DiscoveredCluster lineup, Streams.Flow flow) {
+        ServerSnapshots sights = lineup.sights();
+        List<NodeAddress> guesses =
+                ServerSnapshots.possibleStandbyAddresses(flow.upstream(), flow.sender());
+        NodeAddress tried =
+                guesses.stream()
+                        .filter(sights.rejected()::contains)
+                        .findFirst()
+                        .orElse(guesses.getFirst());
+        return "whether the standby %s could take over; it streams from %s, but could not be queried at %s (%s): %s"
+                .formatted(
+                        flow.sender().description(),
+                        lineup.name(flow.upstream()),
+                        tried.node(),
+                        sights.unreached().getOrDefault(tried, "another server responds there"),
+                        sights.rejected().contains(tried)
+                                ? "fix that login (the password comes from -W, PGPASSWORD or ~/.pgpass), or add the standby's correct name and port to the host list"
+                                : "add its address and port to the host list");
+    }
+
+    /**
+     * Reports the primary's inactive physical slots, which are the only sign of a standby that is
+     * down.
+     */
+    private static void reportInactiveSlots(Server primary, DiscoveredCluster lineup, Notes notes) {
+        // Patroni also keeps a slot on the primary for a standby that streams from another
+        // standby.
+        List<String> present =
+                lineup.standbys().stream()
+                        .map(standby -> SlotNames.suffix(standby.name()))
+                        .toList();
+        ServerSnapshot sight = primary.sight();
+        List<String> slots =
+                sight.fitness().wal().slots().stream()
+                        .filter(
+                                slot ->
+                                        !slot.active()
+                                                && !sight.logicalSlots()
+                                                        .names()
+                                                        .contains(slot.name()))
+                        .map(WalRetention.Slot::name)
+                        .filter(slot -> !present.contains(slot))
+                        .toList();
+        if (!slots.isEmpty()) {
+            notes.unknown(
+                    primary.name(),
+                    "whether a standby is down, because the replication slot %s is inactive: start that standby, or drop the slot"
+                            .formatted(Words.list(slots, "and")));
+        }
+    }
+}

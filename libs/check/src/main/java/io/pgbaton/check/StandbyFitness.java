@@ -1,0 +1,94 @@
+package io.pgbaton.check;
+
+import io.pgbaton.operations.readiness.Lag;
+import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines what prevents a standby from taking over immediately, and what would be worse after
+ * its promotion. Performs no I/O.
+ */
+final class StandbyFitness {
+
+    private StandbyFitness() {}
+
+    /**
+     * The reason why a standby cannot take over.
+     *
+     * @param what a short description
+     * @param cure the remedy; null if the readiness rules already report the problem
+     */
+    record Hindrance(String what, @Nullable String cure) {}
+
+    /**
+     * Returns why the standby cannot take over, if it cannot. Uses the same limits as pgbaton's own
+     * switchovers.
+     */
+    static Optional<Hindrance> promotionBlocker(Server standby, Readiness readiness) {
+        ServerSnapshot sight = standby.sight();
+        ServerSnapshot.Receiver receiver = sight.receiver();
+        Long behind = standby.behind();
+        if (behind == null) {
+            return Optional.of(
+                    receiver != null && receiver.streams()
+                            ? new Hindrance(
+                                    "streams from %s, but no stream from the primary could be matched to it"
+                                            .formatted(receiver.host()),
+                                    "add that server to the host list, and give each standby its own application_name")
+                            : new Hindrance(
+                                    "does not stream",
+                                    receiver == null
+                                            ? "set its primary_conninfo, which is empty"
+                                            : "check its log and its primary_conninfo"));
+        }
+        if (behind > Lag.MOST) {
+            return Optional.of(
+                    new Hindrance(
+                            "is %s behind".formatted(Words.size(behind)),
+                            "check its network and its disk"));
+        }
+        if (sight.replay().paused()) {
+            return Optional.of(
+                    new Hindrance(
+                            "has paused WAL replay",
+                            "check its log for the reason. Run select pg_wal_replay_resume() only if an operator paused it; otherwise that may stop the server, or make it a second primary"));
+        }
+        if (sight.delayed()) {
+            return Optional.of(new Hindrance("applies WAL with a delay", null));
+        }
+        if (sight.replay().backlog() > Lag.MOST) {
+            return Optional.of(
+                    new Hindrance(
+                            "has %s of WAL to replay"
+                                    .formatted(Words.size(sight.replay().backlog())),
+                            "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
+        }
+        return readiness
+                .promotionBlockers(standby.name())
+                .map(_ -> new Hindrance("has a critical finding", null));
+    }
+
+    /**
+     * Records what would be worse once the standby is the primary, even though clients could write.
+     */
+    static void recordPromotionRisks(
+            Server heir, DiscoveredCluster lineup, FailoverManager lead, Notes notes) {
+        ServerSnapshot primary = lineup.primaries().getFirst().sight();
+        LogicalSlots.noteMissing(primary, heir, lead, notes);
+        if (lead.leavesSettings()
+                && heir.sight().commits().commitsAsynchronously()
+                && !primary.commits().commitsAsynchronously()
+                && lineup.standbys().size() + lineup.loose().size()
+                        > primary.commits().names().needed()) {
+            notes.add(
+                    ReadinessFinding.weak(
+                            heir.name(),
+                            "would not wait for any standby once it is promoted, unlike the primary: "
+                                    + (heir.sight().commits().syncCommitMayWait()
+                                            ? "list the other nodes in its synchronous_standby_names"
+                                            : "set synchronous_commit = on there, and list the other nodes in its synchronous_standby_names")));
+        }
+    }
+}

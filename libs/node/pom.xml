@@ -1,0 +1,55 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.pgbaton</groupId>
+    <artifactId>pgbaton-parent</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>pgbaton-node</artifactId>
+  <description>Prepares a node's data directory before PostgreSQL starts</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-cluster</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- ./mvnw -Pmutation -pl events,libs/cluster,libs/http,libs/operations,libs/node,failover-coordinator verify -->
+      <id>mutation</id>
+      <properties>
+        <!-- Set -Dmutation.classes=... to mutate only some of these classes. -->
+        <mutation.classes>io.pgbaton.node.*</mutation.classes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <configuration>
+              <targetClasses>
+                <param>${mutation.classes}</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.pgbaton.node.*</param>
+              </targetTests>
+              <mutationThreshold>85</mutationThreshold>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,150 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.ManagedParameters;
+import io.pgbaton.cluster.domain.StartOverride;
+import io.pgbaton.cluster.store.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@code postgresql.auto.conf}, in the format that {@code ALTER SYSTEM} writes:
+ * {@code name = 'value'}, with quotes and backslashes doubled (PostgreSQL, guc.c,
+ * write_auto_conf_file). In a manually edited file, numbers and words may be unquoted (guc-file.l).
+ *
+ * <p>Each value is in the encoding of the database in which it was set. This class therefore
+ * represents each byte of the file as one character.
+ */
+final class AutoConf {
+
+    private static final Pattern LINE =
+            Pattern.compile(
+                    "\\s*([A-Za-z_][A-Za-z0-9_.$]*)\\s*=?\\s*"
+                            + "(?:'((?:[^'\\\\]|''|\\\\.)*+)'|([-+A-Za-z0-9._:/]+)).*");
+
+    private static final Set<String> MANAGED =
+            Set.of(
+                    "primary_conninfo",
+                    "primary_slot_name",
+                    "restore_command",
+                    "synchronous_standby_names",
+                    "default_transaction_read_only");
+
+    /** The records that describe this node rather than the cluster. */
+    private static final Set<String> OWN = Set.of(ManagedParameters.SETTING, StartOverride.SETTING);
+
+    private final Map<String, String> settings = new LinkedHashMap<>();
+
+    /** A setting to write to the file. */
+    record Setting(String name, String value) {}
+
+    /** Reads a file. */
+    static AutoConf read(Path file) throws IOException {
+        return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Parses the text of a file. If a setting occurs twice, the last value wins. */
+    static AutoConf parse(String text) {
+        AutoConf conf = new AutoConf();
+        for (String line : text.lines().toList()) {
+            Matcher setting = LINE.matcher(line);
+            if (setting.matches()) {
+                String quoted = setting.group(2);
+                conf.set(setting.group(1), quoted == null ? setting.group(3) : unquoted(quoted));
+            }
+        }
+        return conf;
+    }
+
+    /**
+     * Returns this node's settings for use as a standby of the source. The settings that pgbaton
+     * manages come from the source, and all others from this node. Recovery targets are dropped,
+     * because a standby must not stop replaying.
+     */
+    AutoConf standbyOf(AutoConf source) {
+        AutoConf standby = new AutoConf();
+        settings.forEach(
+                (name, value) -> {
+                    if (!managed(name) && !name.startsWith("recovery_target")) {
+                        standby.set(name, value);
+                    }
+                });
+        source.settings.forEach(
+                (name, value) -> {
+                    if (managed(name)) {
+                        standby.set(name, value);
+                    }
+                });
+        return standby;
+    }
+
+    private static boolean managed(String name) {
+        return (name.startsWith("pgbaton.") && !OWN.contains(name)) || MANAGED.contains(name);
+    }
+
+    @Nullable String get(String name) {
+        return settings.get(name);
+    }
+
+    void set(String name, String value) {
+        settings.remove(name);
+        settings.put(name, value);
+    }
+
+    void remove(String name) {
+        settings.remove(name);
+    }
+
+    /** Sets a value from an ordinary Java string, which is written to the file in UTF-8. */
+    void setText(String name, String value) {
+        set(name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+    }
+
+    /** Parses a setting as JSON in UTF-8. Returns empty if it is absent or invalid. */
+    <T> Optional<T> getJson(String name, Class<T> type) {
+        return Optional.ofNullable(get(name))
+                .map(
+                        bytes ->
+                                new String(
+                                        bytes.getBytes(StandardCharsets.ISO_8859_1),
+                                        StandardCharsets.UTF_8))
+                .flatMap(json -> Json.readIfValid(json, type));
+    }
+
+    void setJson(String name, Object value) {
+        setText(name, Json.write(value));
+    }
+
+    /** Returns the bytes to write to the file. */
+    byte[] content() {
+        return text().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** Returns the file's content, with one character per byte. */
+    String text() {
+        StringBuilder text =
+                new StringBuilder(
+                        "# Do not edit this file manually!\n"
+                                + "# It will be overwritten by the ALTER SYSTEM command.\n");
+        settings.forEach(
+                (name, value) ->
+                        text.append(name).append(" = '").append(quoted(value)).append("'\n"));
+        return text.toString();
+    }
+
+    private static String quoted(String value) {
+        return value.replace("\\", "\\\\").replace("'", "''");
+    }
+
+    private static String unquoted(String value) {
+        return value.replace("''", "'").replaceAll("\\\\(.)", "$1");
+    }
+}

@@ -1,0 +1,258 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.connect.node.Conninfo;
+import io.pgbaton.operations.rejoin.Preparation;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a node a standby of the current primary, by rewinding or cloning its data. */
+final class NodeRejoin {
+
+    private final PreparationContext context;
+    private final Store store;
+    private final DataDirectory directory;
+    private final PrepareOptions options;
+    private final PreparationPlanner planner;
+    private final SitePreparationSteps site;
+    private final Consumer<String> tell;
+    private final String node;
+    private final PostgresTools binaries;
+    private final StandbyLimits limits;
+    private Rejoin.@Nullable Lost lost;
+
+    /**
+     * @param tell receives progress messages
+     */
+    NodeRejoin(
+            PreparationContext context,
+            Store store,
+            DataDirectory directory,
+            PrepareOptions options,
+            PreparationPlanner planner,
+            SitePreparationSteps site,
+            Consumer<String> tell) {
+        this.context = context;
+        this.store = store;
+        this.directory = directory;
+        this.options = options;
+        this.planner = planner;
+        this.site = site;
+        this.tell = tell;
+        this.node = options.node();
+        this.binaries = options.newBinaries();
+        this.limits = new StandbyLimits(binaries, tell);
+    }
+
+    /**
+     * Makes the node a standby of the primary, while holding the data directory's lock. Returns
+     * false if the caller must plan again, for example because the epoch has changed or the primary
+     * cannot be copied.
+     */
+    boolean becomeStandby(Preparation.BecomeStandby follow) {
+        return directory.withLock(
+                tell,
+                () -> {
+                    // Check again under the lock, so that work that another run has just finished
+                    // is not repeated.
+                    Optional<PreparationPlan> plan = planner.replanIfUnchanged(follow);
+                    return plan.isPresent() && becomeStandbyLocked(follow, plan.get());
+                });
+    }
+
+    private boolean becomeStandbyLocked(Preparation.BecomeStandby follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
+        String primary = follow.primary();
+        Epoch epoch = follow.epoch();
+        if (!binaries.acceptsReplicationRole(spec.nodeOrThrow(primary), spec)) {
+            tell.accept(noAnswer(primary));
+            return false;
+        }
+        Optional<String> unidentified = CopySource.objection(plan.servers(), primary, binaries);
+        if (unidentified.isPresent()) {
+            tell.accept("is waiting: " + unidentified.get());
+            return false;
+        }
+        if (!options.reclone()) {
+            new SystemIdentifierCheck(binaries)
+                    .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
+        }
+        tell.accept("is becoming a standby of " + primary + " in epoch " + epoch);
+        if (directory.empty()) {
+            return cloneIntoEmptyDirectory(follow, plan);
+        }
+        if (!plan.sealed(epoch)) {
+            return recloneKeepingPreviousData(follow, plan);
+        }
+        return rewindOrReclone(follow, plan);
+    }
+
+    /**
+     * Rewinds the node's data, or replaces it with a base backup if that is necessary and allowed.
+     *
+     * @return false if the primary is unreachable, or the node has to follow another epoch by now
+     */
+    private boolean rewindOrReclone(Preparation.BecomeStandby follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
+        String primary = follow.primary();
+        limits.readOwnLimits(directory.data());
+        directory.working().moveAside();
+        OldPrimaryData old =
+                new OldPrimaryData(
+                        node, directory.paths().work(), directory.working().volumes(), binaries);
+        SiteRecord.BranchPoint left = plan.left();
+        if (lost == null) {
+            // Count only once, because a rewind removes this WAL.
+            lost =
+                    (left == null
+                                    ? old.countLostWal(plan.known(), follow)
+                                    : site.countLostWal(left))
+                            .orElse(null);
+            tell.accept(
+                    "is discarding the WAL that no other node has: "
+                            + (lost == null ? "amount unknown" : lost));
+        }
+        Optional<Path> kept =
+                left == null
+                        ? Optional.empty()
+                        : site.saveDivergedCopy(left, lost, options.discard());
+        Rejoin.How how;
+        switch (old.rewindOrReclone(follow, spec, options.mayReclone(spec))) {
+            case OldPrimaryData.Replaced replaced -> how = replaced.how();
+            case OldPrimaryData.Waiting waiting -> {
+                tell.accept(waiting.reason());
+                return false;
+            }
+        }
+        if (planner.replanIfUnchanged(follow).isEmpty()) {
+            return false;
+        }
+        List<AutoConf.Setting> settings = new ArrayList<>(settings(plan, follow));
+        settings.addAll(limits.reportSettingsToRaise(directory.paths().work()));
+        directory.working().moveIntoPlace(settings);
+        recordInEtcd(
+                new Rejoin(
+                        node,
+                        follow.epoch(),
+                        how,
+                        lost,
+                        now(),
+                        false,
+                        kept.map(Path::toString).orElse(null)));
+        tell.accept(how.label() + "; starts as a standby of " + primary);
+        return true;
+    }
+
+    /**
+     * Fills an empty data directory with a base backup. There is no data to lose, so this needs no
+     * {@code --reclone}.
+     *
+     * @return false if the node has to follow another epoch by now
+     */
+    private boolean cloneIntoEmptyDirectory(
+            Preparation.BecomeStandby follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
+        ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
+        FirstCopy copy = new FirstCopy(directory.data());
+        tell.accept("has no data; taking a base backup of " + source.name());
+        binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
+        copy.take(source, spec, binaries);
+        if (planner.replanIfUnchanged(follow).isEmpty()) {
+            copy.discard();
+            return false;
+        }
+        copy.install(settings(plan, follow));
+        recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
+        tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
+        return true;
+    }
+
+    /**
+     * Clones a candidate whose epoch is not sealed yet into a separate directory, and keeps the
+     * node's old data. If the candidate fails next, that data may be the last copy of acknowledged
+     * commits.
+     *
+     * @return false if the node has to follow another epoch by now, or may not be re-cloned
+     */
+    private boolean recloneKeepingPreviousData(
+            Preparation.BecomeStandby follow, PreparationPlan plan) {
+        ClusterSpec spec = plan.spec();
+        if (!options.mayReclone(spec)) {
+            String needed =
+                    " needs this node as a standby before it can accept writes; run the command with --reclone to clone it";
+            tell.accept("is waiting: " + follow.primary() + needed);
+            return false;
+        }
+        ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
+        if (!binaries.baseBackup(
+                directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
+            String untouched = " failed, and this node's data is unchanged; run the command again";
+            throw new PreparationException("the base backup of " + source.name() + untouched);
+        }
+        Optional<PreparationPlan> current = planner.replanIfUnchanged(follow);
+        if (current.isEmpty()) {
+            return false;
+        }
+        directory.replacement().replaceWithStagedCopy();
+        OldPrimaryData old =
+                new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, binaries);
+        lost = old.countLostWal(current.get().known(), follow).orElse(null);
+        directory.working().moveIntoPlace(settings(plan, follow));
+        recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
+        tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
+        tell.accept(
+                "keeps its previous data in "
+                        + directory.paths().previousData()
+                        + " until you delete it");
+        return true;
+    }
+
+    static String noAnswer(String primary) {
+        return "is waiting: "
+                + primary
+                + " is unreachable, or rejects the replication role (see its server log)";
+    }
+
+    private List<AutoConf.Setting> settings(
+            PreparationPlan plan, Preparation.BecomeStandby follow) {
+        return List.of(
+                new AutoConf.Setting(
+                        "primary_conninfo",
+                        Conninfo.of(plan.spec(), node, follow.primary(), plan.routes())),
+                new AutoConf.Setting("primary_slot_name", SlotNames.of(follow.epoch(), node)),
+                new AutoConf.Setting(
+                        "synchronous_standby_names", StandbyNames.UNSATISFIABLE.value()),
+                new AutoConf.Setting("default_transaction_read_only", "off"));
+    }
+
+    /**
+     * Records the rejoin in etcd, for the decider's event and for {@code pgbaton history}. The node
+     * starts even if this fails.
+     */
+    private void recordInEtcd(Rejoin rejoin) {
+        try {
+            Key<Rejoin> key = Key.rejoin(context.cluster(store), rejoin.epoch(), node);
+            ConfirmedWrite.put(store, key, store.get(key), rejoin);
+        } catch (StoreUnavailable e) {
+            tell.accept("could not record in etcd that it was " + rejoin.how().label());
+        }
+    }
+
+    private Instant now() {
+        return context.clock().instant();
+    }
+}

@@ -1,0 +1,177 @@
+package io.pgbaton.node;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Saves and restores the files in a data directory that PostgreSQL does not manage: configuration,
+ * certificates, included files, and anything else that an administrator has put there. They belong
+ * to the node, but a rewind or base backup replaces them with the source's.
+ */
+final class OwnFiles {
+
+    private static final long SMALL = 1 << 20;
+
+    /**
+     * The entries that PostgreSQL manages, besides directories that begin with pg_. Log files count
+     * as such, because they are not configuration.
+     */
+    private static final Set<String> SERVERS =
+            Set.of(
+                    "PG_VERSION",
+                    "base",
+                    "global",
+                    "log",
+                    "postgresql.auto.conf",
+                    "postmaster.opts",
+                    "postmaster.pid",
+                    "standby.signal",
+                    "recovery.signal",
+                    "current_logfiles",
+                    "backup_manifest",
+                    "backup_label",
+                    "backup_label.old",
+                    "tablespace_map",
+                    "tablespace_map.old",
+                    "lost+found");
+
+    private OwnFiles() {}
+
+    /**
+     * Copies the node's own files of up to 1 MB to {@code kept}. Larger files cannot be
+     * configuration.
+     */
+    static void copySmallFiles(Path data, Path kept) throws IOException {
+        for (Path file : small(data)) {
+            copy(data.resolve(file), kept.resolve(file));
+        }
+    }
+
+    /**
+     * Moves the node's own files larger than 1 MB to {@code kept}, without overwriting any that are
+     * already there. Call this only once no server can start on the data.
+     */
+    static void moveLargeFiles(Path data, Path kept) throws IOException {
+        for (Path file : of(data)) {
+            Path to = kept.resolve(file);
+            if (large(data.resolve(file)) && !Files.exists(to)) {
+                folderOf(to);
+                Files.move(data.resolve(file), to);
+            }
+        }
+    }
+
+    /**
+     * Replaces the source's files in a rewound or cloned data directory with the node's saved ones.
+     * A node that had none, such as a new one, keeps the source's.
+     */
+    static void restore(Path kept, Path data) throws IOException {
+        if (!Files.exists(kept)) {
+            return;
+        }
+        if (!small(kept).isEmpty()) {
+            for (Path file : small(data)) {
+                Files.delete(data.resolve(file));
+            }
+            copySmallFiles(kept, data);
+        }
+        for (Path file : of(kept)) {
+            Path to = data.resolve(file);
+            if (large(kept.resolve(file))) {
+                folderOf(to);
+                Files.move(kept.resolve(file), to, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+    }
+
+    private static List<Path> small(Path folder) throws IOException {
+        List<Path> small = new ArrayList<>();
+        for (Path file : of(folder)) {
+            if (!large(folder.resolve(file))) {
+                small.add(file);
+            }
+        }
+        return small;
+    }
+
+    private static boolean large(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .size()
+                > SMALL;
+    }
+
+    private static void folderOf(Path file) throws IOException {
+        Path folder = file.getParent();
+        if (folder != null) {
+            Files.createDirectories(folder);
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        folderOf(to);
+        Files.copy(
+                from,
+                to,
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.COPY_ATTRIBUTES,
+                LinkOption.NOFOLLOW_LINKS);
+        if (Files.isRegularFile(to, LinkOption.NOFOLLOW_LINKS)) {
+            try (FileChannel channel = FileChannel.open(to, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    /**
+     * Returns the node's own files, as paths relative to the directory, which may be a symbolic
+     * link.
+     */
+    private static List<Path> of(Path place) throws IOException {
+        List<Path> found = new ArrayList<>();
+        // Resolve a symbolic link first, or the walk would visit only the link itself.
+        Path folder = place.toRealPath();
+        Files.walkFileTree(
+                folder,
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes its) {
+                        return path.equals(folder)
+                                        || !isManagedByPostgres(folder.relativize(path), its)
+                                ? FileVisitResult.CONTINUE
+                                : FileVisitResult.SKIP_SUBTREE;
+                    }
+
+                    @Override
+                    public FileVisitResult visitFile(Path path, BasicFileAttributes its) {
+                        Path file = folder.relativize(path);
+                        if (!isManagedByPostgres(file, its)) {
+                            found.add(file);
+                        }
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
+        return found;
+    }
+
+    /**
+     * Returns whether PostgreSQL manages this path. Directories and links that begin with pg_ are
+     * PostgreSQL's; regular files with that prefix are configuration.
+     */
+    private static boolean isManagedByPostgres(Path file, BasicFileAttributes its) {
+        String top = file.getName(0).toString();
+        return SERVERS.contains(top)
+                || top.startsWith("pgsql_tmp")
+                || top.startsWith("pg_") && !its.isRegularFile();
+    }
+}

@@ -1,0 +1,423 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.dns.HostResolver;
+import io.pgbaton.connect.node.Conninfo;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs PostgreSQL's programs, such as {@code pg_rewind} and {@code pg_basebackup}, and waits for
+ * them. Output that is meant for the user goes to this process's standard output.
+ */
+final class PostgresTools {
+
+    private static final int BACKUPS = 3;
+
+    private static final String TIMEOUTS =
+            " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3 tcp_user_timeout=60000";
+
+    /**
+     * Matches pg_basebackup's progress line in any locale: {@code 123/456 kB (26%), 0/1
+     * tablespace}.
+     */
+    private static final Pattern COPIED = Pattern.compile("\\s*\\d+/\\d+ .*\\((\\d+)%\\).*");
+
+    /** How long to wait for the remaining output of pg_basebackup after it has exited. */
+    private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(1);
+
+    private final @Nullable Path folder;
+    private volatile @Nullable Integer copied;
+
+    /**
+     * @param folder the directory of the programs; null to find them on the PATH
+     */
+    PostgresTools(@Nullable Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Runs {@code pg_rewind} to remove the WAL that diverges from the source's, and returns whether
+     * it succeeded. After an unclean shutdown, {@code pg_rewind} first runs crash recovery in
+     * single-user mode.
+     */
+    boolean rewind(Path work, ClusterSpec.Node source, ClusterSpec spec) {
+        return run(
+                List.of(
+                        program("pg_rewind"),
+                        "--target-pgdata=" + work,
+                        "--source-server="
+                                + connection(spec, source)
+                                + " dbname=postgres application_name=pgbaton-rewind"));
+    }
+
+    /**
+     * Returns whether the source accepts both ordinary and replication connections from the
+     * replication role, as needed to rewind to it or clone it.
+     */
+    boolean acceptsReplicationRole(ClusterSpec.Node source, ClusterSpec spec) {
+        String connection = connection(spec, source);
+        return runQuietly(
+                        List.of(
+                                program("psql"),
+                                "--no-psqlrc",
+                                "--command=select 1",
+                                connection + " dbname=postgres"))
+                && systemIdentifier(source, spec).isPresent();
+    }
+
+    /** Returns the source's system identifier, or empty if a replication connection to it fails. */
+    Optional<String> systemIdentifier(ClusterSpec.Node source, ClusterSpec spec) {
+        return identifySystem(source, spec, 0);
+    }
+
+    /**
+     * Returns the current timeline of a primary or standby, or empty if a replication connection to
+     * it fails.
+     */
+    Optional<String> timeline(ClusterSpec.Node source, ClusterSpec spec) {
+        return identifySystem(source, spec, 1);
+    }
+
+    private Optional<String> identifySystem(ClusterSpec.Node source, ClusterSpec spec, int column) {
+        List<String> words =
+                List.of(
+                        program("psql"),
+                        "--no-psqlrc",
+                        "--no-align",
+                        "--tuples-only",
+                        "--command=IDENTIFY_SYSTEM",
+                        connection(spec, source) + " dbname=postgres replication=true");
+        return runForOutput(words)
+                .flatMap(row -> Stream.of(row.split("\\|", -1)).skip(column).findFirst())
+                .map(String::strip);
+    }
+
+    /**
+     * Runs a query on a node as the replication role. Returns the output with columns separated by
+     * {@code |}, or empty on failure.
+     */
+    Optional<String> select(String sql, ClusterSpec.Node node, ClusterSpec spec) {
+        return runForOutput(psql(sql, connectionWithoutTimeouts(spec, node)));
+    }
+
+    /**
+     * Runs a query like {@link #select(String, ClusterSpec.Node, ClusterSpec)}, on the server that
+     * a connection string names. The query fails after the time limit, because TCP timeouts do not
+     * detect a server process that hangs.
+     */
+    Optional<String> select(String sql, String conninfo, Duration limit) {
+        return runForOutput(psql(sql, conninfo), limit);
+    }
+
+    private List<String> psql(String sql, String conninfo) {
+        return List.of(
+                program("psql"),
+                "--no-psqlrc",
+                "--no-align",
+                "--tuples-only",
+                "--command=" + sql,
+                "--dbname=" + conninfo + TIMEOUTS + " dbname=postgres");
+    }
+
+    /**
+     * Copies a data directory, following symbolic links, and syncs the copy to disk. Uses reflinks
+     * to save space if the file system supports them.
+     */
+    boolean copy(Path data, Path to) {
+        return run(
+                        List.of(
+                                "cp",
+                                "-R",
+                                "-L",
+                                "-p",
+                                "--reflink=auto",
+                                data.toString(),
+                                to.toString()))
+                && run(List.of("sync", "-f", to.toString()));
+    }
+
+    /**
+     * Drops and recreates a standby's replication slot on the source, which then retains WAL from
+     * now on. The old slot may be invalidated ({@code lost}), which is permanent and would make it
+     * useless for the new clone too.
+     */
+    void recreateSlot(String slot, ClusterSpec.Node source, ClusterSpec spec) {
+        runQuietly(
+                List.of(
+                        program("psql"),
+                        "--no-psqlrc",
+                        "--command=DROP_REPLICATION_SLOT " + slot,
+                        "--command=CREATE_REPLICATION_SLOT " + slot + " PHYSICAL RESERVE_WAL",
+                        connection(spec, source) + " dbname=postgres replication=true"));
+    }
+
+    /**
+     * Takes a base backup of the source, after deleting this node's files in its tablespaces and
+     * WAL directory. Retries on failure, because the source may have been restarted. Returns
+     * whether it succeeded.
+     */
+    boolean baseBackup(Path work, Volumes volumes, ClusterSpec.Node source, ClusterSpec spec) {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                program("pg_basebackup"),
+                                "--pgdata=" + work,
+                                "--dbname=" + connection(spec, source),
+                                "--wal-method=stream",
+                                "--checkpoint=fast",
+                                "--progress"));
+        volumes.wal().ifPresent(folder -> words.add("--waldir=" + folder));
+        for (int i = 0; i < BACKUPS; i++) {
+            volumes.deleteServerFiles();
+            if (runBaseBackup(words)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the progress of the running base backup in percent, or null if none is running or its
+     * progress is unknown.
+     */
+    @Nullable Integer backupPercent() {
+        return copied;
+    }
+
+    private boolean runBaseBackup(List<String> words) {
+        Process process = start(words, ProcessBuilder.Redirect.PIPE);
+        Thread reader = Thread.ofVirtual().name("base-backup").start(() -> forwardOutput(process));
+        try {
+            boolean good = ended(process);
+            reader.join(OUTPUT_DRAIN_TIMEOUT);
+            return good;
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } finally {
+            copied = null;
+        }
+    }
+
+    /**
+     * Forwards pg_basebackup's output, except for the progress lines, which update {@link
+     * #backupPercent()}.
+     */
+    private void forwardOutput(Process process) {
+        try (BufferedReader lines = process.inputReader()) {
+            lines.lines()
+                    .forEach(
+                            line -> {
+                                Matcher far = COPIED.matcher(line);
+                                if (far.matches()) {
+                                    copied = Integer.valueOf(far.group(1));
+                                } else {
+                                    System.out.println(line);
+                                }
+                            });
+        } catch (IOException | UncheckedIOException e) {
+            // The process was terminated.
+        }
+    }
+
+    /**
+     * Counts the WAL bytes and commits from a position on, or returns empty if the WAL cannot be
+     * read. The segments are passed by name. Otherwise {@code pg_waldump} reads the segment size
+     * from an arbitrary one, and fails if that one is preallocated and still empty.
+     */
+    Optional<Rejoin.Lost> countLostWal(WalDirectory wal, int timeline, Lsn from) {
+        Optional<String> first = wal.segment(timeline, from);
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        program("pg_waldump"),
+                        "--path=" + wal.path(),
+                        "--start=" + from,
+                        first.get(),
+                        wal.last(first.get()));
+        builder.environment().put("LC_ALL", "C");
+        try {
+            Process process = builder.start();
+            process.getOutputStream().close();
+            try (BufferedReader lines = process.inputReader();
+                    BufferedReader errors = process.errorReader()) {
+                Rejoin.Lost lost = DivergedWal.count(timeline, from, lines.lines());
+                return Optional.of(lost)
+                        .filter(_ -> errors.lines().allMatch(DivergedWal::isEndOfWal));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns a setting's value according to the given configuration file, which may be outside the
+     * data directory. Returns an empty string if it cannot be read.
+     */
+    String setting(String name, Path data, Path configuration) {
+        List<String> words =
+                List.of(
+                        program("postgres"),
+                        "-C",
+                        name,
+                        "-D",
+                        data.toString(),
+                        "-c",
+                        "config_file=" + configuration);
+        return runForOutput(words).map(String::strip).orElse("");
+    }
+
+    /**
+     * Reads the control file of a stopped server.
+     *
+     * @throws PreparationException if it cannot be read
+     */
+    ControlFile readControlFile(Path data) {
+        return tryReadControlFile(data)
+                .orElseThrow(
+                        () ->
+                                new PreparationException(
+                                        "the control file of "
+                                                + data
+                                                + " cannot be read; inspect it with pg_controldata"));
+    }
+
+    /**
+     * Reads the control file of a stopped server, or returns empty if a crash has left it
+     * unreadable.
+     */
+    Optional<ControlFile> tryReadControlFile(Path data) {
+        return runForOutput(List.of(program("pg_controldata"), "--pgdata=" + data))
+                .map(ControlFile::parse);
+    }
+
+    private static String connection(ClusterSpec spec, ClusterSpec.Node source) {
+        return connectionWithoutTimeouts(spec, source) + TIMEOUTS;
+    }
+
+    private static String connectionWithoutTimeouts(ClusterSpec spec, ClusterSpec.Node source) {
+        return Conninfo.withHostaddr(
+                Conninfo.forReplicationLogin(spec, source.name()),
+                addressWithoutDns(source.host()));
+    }
+
+    /**
+     * Returns a host name's last known address while DNS does not answer for it; otherwise null.
+     */
+    private static @Nullable String addressWithoutDns(String host) {
+        if (ServerAddress.isIpLiteral(host)) {
+            return null;
+        }
+        List<InetAddress> known = HostResolver.shared().resolveWithin(host, Duration.ofSeconds(1));
+        return known.isEmpty() || HostResolver.shared().resolves(host)
+                ? null
+                : known.getFirst().getHostAddress();
+    }
+
+    /** Returns the path or name by which a program of PostgreSQL is run. */
+    String program(String name) {
+        return folder == null ? name : folder.resolve(name).toString();
+    }
+
+    private static boolean run(List<String> words) {
+        return run(words, ProcessBuilder.Redirect.INHERIT);
+    }
+
+    /** Runs a program and discards its output, for commands that are retried repeatedly. */
+    private static boolean runQuietly(List<String> words) {
+        return run(words, ProcessBuilder.Redirect.DISCARD);
+    }
+
+    private static boolean run(List<String> words, ProcessBuilder.Redirect output) {
+        return ended(start(words, output));
+    }
+
+    private static Process start(List<String> words, ProcessBuilder.Redirect output) {
+        try {
+            Process process =
+                    new ProcessBuilder(words)
+                            .redirectErrorStream(true)
+                            .redirectOutput(output)
+                            .start();
+            process.getOutputStream().close();
+            return process;
+        } catch (IOException e) {
+            throw cannotRun(words, e);
+        }
+    }
+
+    private static boolean ended(Process process) {
+        try {
+            return process.waitFor() == 0;
+        } catch (InterruptedException e) {
+            process.destroy();
+            throw interrupted(e);
+        }
+    }
+
+    /** Runs a program in the C locale and returns its standard output, or empty if it failed. */
+    private static Optional<String> runForOutput(List<String> words) {
+        return runForOutput(words, null);
+    }
+
+    /**
+     * Runs a program like {@link #runForOutput(List)}, and kills it after the time limit, if there
+     * is one.
+     */
+    private static Optional<String> runForOutput(List<String> words, @Nullable Duration limit) {
+        ProcessBuilder builder =
+                new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put("LC_ALL", "C");
+        try {
+            Process process = builder.start();
+            process.getOutputStream().close();
+            if (limit != null) {
+                CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+                        .execute(process.toHandle()::destroyForcibly);
+            }
+            String said =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return process.waitFor() == 0 ? Optional.of(said) : Optional.empty();
+        } catch (IOException e) {
+            throw cannotRun(words, e);
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+    }
+
+    private static PreparationException cannotRun(List<String> words, IOException e) {
+        String program = words.getFirst();
+        return new PreparationException(
+                "cannot run "
+                        + program
+                        + ": "
+                        + e.getMessage()
+                        + "; specify its directory with --bin",
+                e);
+    }
+
+    private static PreparationException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new PreparationException(
+                "interrupted; run the command again before starting PostgreSQL", e);
+    }
+}

@@ -1,0 +1,96 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.EpochRecord;
+import io.pgbaton.cluster.domain.ReplicationRoutes;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.KnownServers;
+import io.pgbaton.connect.dns.ClusterHosts;
+import io.pgbaton.operations.rejoin.Preparation;
+import io.pgbaton.operations.rejoin.SitePreparation;
+import io.pgbaton.operations.requests.DeclaredNodes;
+import io.pgbaton.operations.requests.RunByPatroni;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster's state at one etcd revision, and the resulting action for a node. A single revision
+ * is required: a topology from before a seal and a journal from after it would let the old primary
+ * start as primary.
+ *
+ * @param servers the identified servers; null if servers are not identified
+ * @param left the point at which the other site diverged from the timeline that the node may still
+ *     be on; null if it has not
+ */
+record PreparationPlan(
+        ClusterSpec spec,
+        Preparation.EtcdState known,
+        Preparation preparation,
+        @Nullable KnownServers servers,
+        SiteRecord.@Nullable BranchPoint left) {
+
+    /**
+     * Decides the action for a node from a snapshot of etcd.
+     *
+     * @param name the node's name, which must be in the cluster file
+     * @param node supplies the node's local state, given the current cluster file
+     */
+    static PreparationPlan at(
+            ClusterSnapshot keys,
+            String name,
+            BiFunction<ClusterSpec, Preparation.EtcdState, Preparation.Node> node,
+            SitePreparationSteps turn) {
+        String cluster = keys.cluster();
+        ClusterSpec declared =
+                keys.declaredFile()
+                        .read()
+                        .orElseThrow(
+                                () ->
+                                        new PreparationException(
+                                                "no cluster file is stored for " + cluster));
+        KnownServers servers = keys.servers(declared);
+        ClusterSpec spec = keys.effectiveSpec(declared);
+        RunByPatroni.refuseIfPatroni(
+                spec, "the patroni service to start PostgreSQL, and stop running node prepare");
+        DeclaredNodes.require(spec, name);
+        ClusterHosts.cacheHostNames(spec, servers);
+        Preparation.EtcdState known =
+                new Preparation.EtcdState(
+                        keys.value(Key.topology(cluster)),
+                        keys.value(Key.recovery(cluster)),
+                        keys.value(Key.refusal(cluster)),
+                        keys.values(Key.epochsPrefix(cluster), EpochRecord.class));
+        Preparation.Node own = node.apply(spec, known);
+        Preparation usual = Preparation.of(own, known);
+        if (spec.sites() == null) {
+            return new PreparationPlan(spec, known, usual, servers, null);
+        }
+        SitePreparation sites = new SitePreparation(spec, known, keys.value(Key.site(cluster)));
+        return new PreparationPlan(
+                spec,
+                known,
+                turn.amend(sites, usual, own),
+                servers,
+                sites.forkPoint(name).orElse(null));
+    }
+
+    /** Returns the numeric addresses at which the nodes reach each other. */
+    ReplicationRoutes routes() {
+        return servers == null ? ReplicationRoutes.NONE : servers.identities();
+    }
+
+    /** Returns whether the cluster is adopted, that is, whether etcd has its topology. */
+    boolean adopted() {
+        return known.topology() != null;
+    }
+
+    /** Returns whether this epoch or a later one is sealed. */
+    boolean sealed(Epoch epoch) {
+        Topology newest = known.topology();
+        return newest != null && newest.epoch().compareTo(epoch) >= 0;
+    }
+}

@@ -1,0 +1,79 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Restoration;
+import io.pgbaton.cluster.domain.RestoreProgress;
+import io.pgbaton.cluster.domain.RestoreProgress.Step;
+import io.pgbaton.cluster.store.ConfirmedWrite;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.store.Versioned;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/**
+ * Reports a node's progress in a {@link Restoration} to etcd, repeatedly while it works. A node
+ * that stops reporting for long is considered stuck and is restarted. Interrupts the work if the
+ * restore is canceled.
+ *
+ * @param promised the promise in the node's current data
+ * @param told prints a message on this host, unless it repeats the previous one
+ */
+record RestorationReport(
+        Store store,
+        String cluster,
+        String node,
+        Restoration order,
+        Promise promised,
+        InstantSource clock,
+        Consumer<String> told) {
+
+    /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
+    boolean reportStopped(String doing) {
+        return tell(Step.STOPPED, doing, 0);
+    }
+
+    /** Reports that the node has the restored data. Returns whether etcd stored the report. */
+    boolean reportReady(long size) {
+        return tell(Step.READY, "has the restored data", size);
+    }
+
+    private boolean tell(Step step, String doing, long size) {
+        told.accept(doing);
+        return put(step, doing, size);
+    }
+
+    private boolean put(Step step, String doing, long size) {
+        Key<RestoreProgress> key = Key.restored(cluster, node);
+        RestoreProgress its =
+                new RestoreProgress(node, order.id(), step, promised, doing, size, clock.instant());
+        try {
+            return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
+        } catch (StoreUnavailable e) {
+            // The next report will retry.
+            return false;
+        }
+    }
+
+    /**
+     * Runs the work and reports its progress periodically.
+     *
+     * @param work the work, which receives a callback for its progress messages
+     */
+    void runWithProgress(String doing, Consumer<Consumer<String>> work) {
+        new ProgressReporter(told, now -> put(Step.STOPPED, now, 0), this::over)
+                .runWithProgress(doing, work);
+    }
+
+    private boolean over() {
+        try {
+            return store.get(Key.restoration(cluster))
+                    .map(Versioned::value)
+                    .filter(now -> now.id().equals(order.id()) && now.state() == order.state())
+                    .isEmpty();
+        } catch (StoreUnavailable e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.SlotNames;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A saved replication slot that is restored after a rewind. A node uses such slots to retain WAL
+ * for the other site or a delayed standby. {@code pg_rewind} copies the source's WAL but removes
+ * all slots, and a new slot cannot start in the past. A slot is a single file with its own checksum
+ * (PostgreSQL, slot.c).
+ */
+final class SavedSlot {
+    private final Path file;
+    private final byte[] state;
+
+    private SavedSlot(Path file, byte[] state) {
+        this.file = file;
+        this.state = state;
+    }
+
+    /**
+     * Reads these slots from a stopped server's data directory. On an I/O error, returns those read
+     * so far.
+     */
+    static List<SavedSlot> of(Path data) {
+        String glob = "{%s,%s*}".formatted(SlotNames.OTHER_SITE, SlotNames.DELAYED);
+        List<SavedSlot> slots = new ArrayList<>();
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(data.resolve("pg_replslot"), glob)) {
+            for (Path slot : all) {
+                if (!slot.toString().endsWith(".tmp")) {
+                    slots.add(
+                            new SavedSlot(
+                                    slot.resolve("state"),
+                                    Files.readAllBytes(slot.resolve("state"))));
+                }
+            }
+            return slots;
+        } catch (IOException e) {
+            return slots;
+        }
+    }
+
+    /**
+     * Restores the slot atomically, by way of a directory that ends in {@code .tmp}. A server does
+     * not start with a partly written slot, but removes such directories.
+     */
+    void restore() {
+        Path folder = Objects.requireNonNull(file.getParent());
+        Path unfinished = folder.resolveSibling(folder.getFileName() + ".tmp");
+        if (Files.exists(file)) {
+            return;
+        }
+        try {
+            Files.createDirectories(unfinished);
+            Files.write(
+                    unfinished.resolve("state"),
+                    state,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.SYNC);
+            try (FileChannel listing = FileChannel.open(unfinished, StandardOpenOption.READ)) {
+                listing.force(true);
+            }
+            Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new PreparationException(
+                    "cannot write " + file + ": " + e.getMessage() + "; run this again", e);
+        }
+    }
+}

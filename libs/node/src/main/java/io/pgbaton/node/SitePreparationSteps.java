@@ -1,0 +1,175 @@
+package io.pgbaton.node;
+
+import io.pgbaton.cluster.domain.Fork;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.rejoin.Preparation;
+import io.pgbaton.operations.rejoin.SitePreparation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Performs the additional steps of {@code node prepare} in a cluster with two sites: queries the
+ * other nodes, and saves data that the other site lacks.
+ */
+final class SitePreparationSteps {
+    /**
+     * Queries a server's start time and promise, both of which the replication role may read. A
+     * promise is loaded before its node is promoted.
+     */
+    private static final String START_AND_PROMISE_QUERY =
+            "select extract(epoch from pg_postmaster_start_time())::text, coalesce(current_setting('"
+                    + Promise.SETTING
+                    + "', true), '')";
+
+    private final String node;
+    private final DataDirectory directory;
+    private final PostgresTools binaries;
+    private final Consumer<String> tell;
+
+    private final Map<List<ClusterSpec.Node>, Map<String, SitePreparation.NodeReport>> answers =
+            new HashMap<>();
+
+    /** The state of the data directory when first read, cached because a rewind changes it. */
+    private SitePreparation.@Nullable Data data;
+
+    SitePreparationSteps(
+            String node, DataDirectory directory, PostgresTools binaries, Consumer<String> tell) {
+        this.node = node;
+        this.directory = directory;
+        this.binaries = binaries;
+        this.tell = tell;
+    }
+
+    /** Adjusts the action for the node, based on its own data and on the other nodes' responses. */
+    Preparation amend(SitePreparation sites, Preparation usual, Preparation.Node own) {
+        return sites.of(
+                usual,
+                own,
+                data(),
+                nodes -> answers.computeIfAbsent(nodes, all -> ask(all, sites.spec())));
+    }
+
+    /**
+     * Repeats the planning until it needs no further query of other nodes, so that the plan is
+     * based on etcd's state after the queries. They take seconds if nodes do not respond, and
+     * another node may be promoted in that time.
+     *
+     * @param planning reads etcd and {@linkplain #amend amends} the resulting plan
+     */
+    <T> T planAfterQueries(Supplier<T> planning) {
+        answers.clear();
+        while (true) {
+            int asked = answers.size();
+            T plan = planning.get();
+            if (answers.size() == asked) {
+                return plan;
+            }
+        }
+    }
+
+    private SitePreparation.Data data() {
+        if (data == null) {
+            Path folder = directory.wasInterrupted() ? directory.paths().work() : directory.data();
+            data =
+                    new SitePreparation.Data(
+                            new WalDirectory(folder.resolve("pg_wal")).timeline().orElse(0),
+                            directory.isStandby()
+                                    && binaries.tryReadControlFile(folder)
+                                            .filter(
+                                                    file ->
+                                                            file.state()
+                                                                    .equals(
+                                                                            "shut down in recovery"))
+                                            .isPresent());
+        }
+        return data;
+    }
+
+    private Map<String, SitePreparation.NodeReport> ask(
+            List<ClusterSpec.Node> nodes, ClusterSpec spec) {
+        Map<String, SitePreparation.NodeReport> words = new ConcurrentHashMap<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (ClusterSpec.Node other : nodes) {
+                threads.execute(
+                        () ->
+                                binaries.select(START_AND_PROMISE_QUERY, other, spec)
+                                        .map(row -> row.strip().split("\\|", -1))
+                                        .ifPresent(
+                                                row ->
+                                                        words.put(
+                                                                other.name(),
+                                                                new SitePreparation.NodeReport(
+                                                                        row[0],
+                                                                        Promise.parse(row[1])))));
+            }
+        }
+        return words;
+    }
+
+    /**
+     * Counts the WAL in the moved-aside data directory past the point at which the other site
+     * diverged from it.
+     */
+    Optional<Rejoin.Lost> countLostWal(SiteRecord.BranchPoint left) {
+        Fork fork = left.fork();
+        return data().timeline() == fork.timeline()
+                ? binaries.countLostWal(
+                        new WalDirectory(directory.paths().work().resolve("pg_wal")),
+                        fork.timeline(),
+                        fork.lsn())
+                : Optional.empty();
+    }
+
+    /**
+     * Saves a copy of the moved-aside data directory if it may contain acknowledged commits that no
+     * other node has. A copy from an earlier run is kept.
+     *
+     * @param lost the WAL that only this node has; null if unknown
+     * @param discard whether the operator has chosen to skip the copy
+     * @return the path of the copy; empty if none was needed
+     * @throws PreparationException if the copy cannot be created
+     */
+    Optional<Path> saveDivergedCopy(
+            SiteRecord.BranchPoint left, Rejoin.@Nullable Lost lost, boolean discard) {
+        Path kept = directory.paths().divergedCopy(left.epoch());
+        if (Files.exists(kept)) {
+            return Optional.of(kept);
+        }
+        if (discard
+                || data().timeline() == 0
+                || (lost == null ? !left.forced() : lost.transactions() == 0)) {
+            return Optional.empty();
+        }
+        tell.accept(
+                "has commits that the other site may lack; saving a copy of its data directory in "
+                        + kept);
+        Path copy = directory.replacement().clearStagingDirectory();
+        try {
+            if (binaries.copy(directory.paths().work(), copy)) {
+                Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE);
+                return Optional.of(kept);
+            }
+        } catch (IOException e) {
+            tell.accept("cannot rename " + copy + ": " + e.getMessage());
+        }
+        DataFiles.deleteRecursively(copy);
+        throw new PreparationException(
+                "%s may have commits that no other node has, and saving a copy in %s failed; free up disk space, or save %s elsewhere and run again with --discard"
+                        .formatted(node, kept, directory.paths().work()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.pgbaton.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.ClusterSpecReader;
+import io.pgbaton.cluster.store.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(30)
+class BaseBackupTest {
+
+    private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
+    @TempDir private Path folder;
+    private PostgresTools binaries;
+
+    @BeforeEach
+    void theProgramsFolder() {
+        binaries = new PostgresTools(folder);
+    }
+
+    @Test
+    void shouldReportProgressWhileItRuns() throws Exception {
+        // Given: a pg_basebackup that waits until the test has read its progress
+        program(
+                """
+                echo '     7/23021 kB (0%), 0/1 tablespace (/data/base/5/1249)' >&2
+                echo ' 9899/23021 kB (43%), 0/1 Tablespace' >&2
+                while [ ! -e "$(dirname "$0")/looked" ]; do sleep 0.05; done""");
+
+        // When
+        CompletableFuture<Boolean> copied = CompletableFuture.supplyAsync(this::copy);
+        await().until(() -> Integer.valueOf(43).equals(binaries.backupPercent()));
+        Files.createFile(folder.resolve("looked"));
+
+        // Then
+        assertThat(copied.get(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(binaries.backupPercent()).isNull();
+    }
+
+    @Test
+    void shouldFailIfTheProgramFails() throws IOException {
+        // Given
+        program("echo 'pg_basebackup: error: no such host' >&2; exit 1");
+
+        // Then
+        assertThat(copy()).isFalse();
+        assertThat(binaries.backupPercent()).isNull();
+    }
+
+    private boolean copy() {
+        return binaries.baseBackup(
+                folder.resolve("copy"), Volumes.NONE, spec.nodeOrThrow("pg2"), spec);
+    }
+
+    private void program(String does) throws IOException {
+        Path file = folder.resolve("pg_basebackup");
+        Files.writeString(file, "#!/bin/sh\n" + does + "\n");
+        if (!file.toFile().setExecutable(true)) {
+            throw new IOException("cannot make " + file + " executable");
+        }
+    }
+}

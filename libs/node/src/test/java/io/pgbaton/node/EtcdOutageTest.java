@@ -1,0 +1,157 @@
+package io.pgbaton.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.LocalTopology;
+import io.pgbaton.cluster.domain.StartOverride;
+import io.pgbaton.cluster.store.Samples;
+import io.pgbaton.operations.rejoin.StartWithoutEtcd.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EtcdOutageTest {
+
+    @TempDir private Path folder;
+    private final TestHost host = new TestHost();
+    private final List<String> told = new ArrayList<>();
+
+    @Test
+    void shouldStartAStandbyWhileEtcdIsUnreachable() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("127.0.0.1");
+        host.store.away(true);
+
+        // When
+        int exit = host.prepare("pg2", directory.data(), null);
+
+        // Then
+        assertThat(exit).isZero();
+        assertThat(host.messages())
+                .startsWith("pg2 starts without etcd (etcd is unreachable): it is a standby\n");
+    }
+
+    @Test
+    void shouldKeepANodeStoppedOnceItHasSeenARestore() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("127.0.0.1");
+
+        // When
+        EtcdOutage.requireEtcd(directory, "a restore is in progress");
+
+        // Then
+        assertThat(mayStart(directory, Duration.ZERO)).isFalse();
+        assertThat(told.getLast()).contains("because a restore is in progress");
+    }
+
+    @Test
+    void shouldNotApplyAnOverrideToARestoreThatBeginsLater() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("192.0.2.1");
+        allowStart(directory);
+
+        // When
+        EtcdOutage.requireEtcd(directory, "a restore is in progress");
+
+        // Then
+        assertThat(mayStart(directory, Duration.ZERO)).isFalse();
+    }
+
+    @Test
+    void shouldGiveUpOnANodeThatNeverAnswersTheQuery() throws IOException {
+        // Given
+        Path psql =
+                Files.writeString(folder.resolve("psql"), "#!/bin/sh\nexec tail -f /dev/null\n");
+        assertThat(psql.toFile().setExecutable(true)).isTrue();
+
+        // When
+        Optional<String> answer =
+                new PostgresTools(folder).select("SELECT 1", "", Duration.ofMillis(1));
+
+        // Then
+        assertThat(answer).isEmpty();
+    }
+
+    @Test
+    void shouldStartAtANewAddressOnlyWithinAnHourOfAnOverride() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("192.0.2.1");
+        assertThat(mayStart(directory, Duration.ZERO)).isFalse();
+
+        // When
+        Result result = allowStart(directory);
+
+        // Then
+        assertThat(result).isEqualTo(Result.UNPROVEN);
+        assertThat(mayStart(directory, Duration.ofMinutes(59))).isTrue();
+        assertThat(told.getLast()).endsWith("as ann has allowed: it's \"Zoë's\" \\ rack");
+        assertThat(mayStart(directory, Duration.ofMinutes(60))).isFalse();
+    }
+
+    @Test
+    void shouldApplyNoOverrideToDataThatMustNotStart() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("192.0.2.1");
+        allowStart(directory);
+
+        // When
+        Files.delete(directory.data().resolve("standby.signal"));
+
+        // Then
+        assertThat(mayStart(directory, Duration.ZERO)).isFalse();
+        assertThatThrownBy(() -> allowStart(directory))
+                .hasMessageContaining("pg2 must not start without etcd");
+    }
+
+    @Test
+    void shouldKeepTheOverrideForTheAuditLogThroughARejoin() {
+        // Given
+        AutoConf own = AutoConf.parse("pgbaton.start_override = 'own'");
+
+        // When
+        AutoConf rejoined = own.standbyOf(AutoConf.parse("pgbaton.start_override = 'other'"));
+
+        // Then
+        assertThat(rejoined.get(StartOverride.SETTING)).isEqualTo("own");
+    }
+
+    private static Result allowStart(DataDirectory directory) {
+        return new StartPermission("pg2", directory.data(), null)
+                .grant("ann", "it's \"Zoë's\" \\ rack", Samples.NOW)
+                .result();
+    }
+
+    private boolean mayStart(DataDirectory directory, Duration later) {
+        return new EtcdOutage("pg2", directory, new PostgresTools(null))
+                .mayStart("no etcd", Samples.NOW.plus(later), told::add);
+    }
+
+    private DataDirectory standbyAt(String address) throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        Files.writeString(data.resolve("PG_VERSION"), "17\n");
+        Files.createFile(data.resolve("standby.signal"));
+        AutoConf conf = new AutoConf();
+        conf.set("pgbaton.promised", "3_9");
+        conf.set("primary_slot_name", "pgbaton_3_pg2");
+        conf.set("synchronous_standby_names", "ANY 1 (\"pgbaton_none\")");
+        conf.setJson(
+                LocalTopology.SETTING,
+                new LocalTopology(
+                        new Epoch(3),
+                        "pg1",
+                        "7",
+                        Map.of("pg2", new LocalTopology.Address(address + " 5432", "")),
+                        null));
+        Files.write(data.resolve(DataFiles.AUTO_CONF), conf.content());
+        return new DataDirectory(data);
+    }
+}

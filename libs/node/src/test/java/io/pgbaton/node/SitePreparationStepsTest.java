@@ -1,0 +1,73 @@
+package io.pgbaton.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.SiteText;
+import io.pgbaton.cluster.store.ClusterSnapshot;
+import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.store.MemoryStore;
+import io.pgbaton.cluster.store.Samples;
+import io.pgbaton.cluster.store.StoredSpec;
+import io.pgbaton.operations.rejoin.Preparation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SitePreparationStepsTest {
+    /** While pg1 queries the other site's node, pg2 is promoted. */
+    @Test
+    void I8_shouldNotStartAPrimaryBasedOnEtcdStateReadBeforeQueryingOtherNodes(@TempDir Path folder)
+            throws IOException {
+        // Given
+        Path asked = folder.resolve("asked");
+        Files.writeString(
+                folder.resolve("psql"), "#!/bin/sh\ntouch " + asked + "\necho '1.5|1_7'\n");
+        Files.setPosixFilePermissions(
+                folder.resolve("psql"), PosixFilePermissions.fromString("rwx------"));
+        Path wal = Files.createDirectories(folder.resolve("data/pg_wal"));
+        Files.createFile(wal.resolve("000000010000000000000001"));
+        SitePreparationSteps turn =
+                new SitePreparationSteps(
+                        "pg1",
+                        new DataDirectory(folder.resolve("data")),
+                        new PostgresTools(folder),
+                        text -> {});
+        MemoryStore store =
+                new MemoryStore()
+                        .put(
+                                Key.file("orders"),
+                                new StoredSpec(
+                                        SiteText.forSite(ClusterFiles.twoSitesText(""), "a"),
+                                        "ann",
+                                        Samples.NOW));
+
+        // When
+        PreparationPlan plan =
+                turn.planAfterQueries(
+                        () -> {
+                            store.put(
+                                    Key.topology("orders"),
+                                    Files.exists(asked) ? Samples.topology() : Samples.adopted());
+                            return PreparationPlan.at(
+                                    ClusterSnapshot.read(store, "orders"),
+                                    "pg1",
+                                    (spec, _) ->
+                                            new Preparation.Node(
+                                                    "pg1",
+                                                    new Promise(Epoch.FIRST, 7),
+                                                    false,
+                                                    false),
+                                    turn);
+                        });
+
+        // Then
+        assertThat(plan.preparation())
+                .isEqualTo(new Preparation.BecomeStandby("pg2", new Epoch(2), false));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Measures the impact of a planned switchover on clients, by writing through the endpoint that they
- * use.
- */
-@NullMarked
-package io.pgbaton.operations.measure;
-
-import org.jspecify.annotations.NullMarked;
