@@ -5,7 +5,7 @@ import io.pgbaton.cli.events.EventFeed;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.access.HttpAccess;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.time.Wait;

@@ -1,7 +1,7 @@
 package io.pgbaton.cli;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.pgbaton.cli;
 
-import io.pgbaton.backup.ArchivingRequirements;
-import io.pgbaton.backup.LastSegment;
-import io.pgbaton.backup.TablespacesNotSupported;
+import io.pgbaton.backup.archive.ArchivingRequirements;
+import io.pgbaton.backup.restore.LastSegment;
+import io.pgbaton.backup.restore.TablespacesNotSupported;
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;

@@ -5,7 +5,7 @@ import io.pgbaton.cli.gateway.GatewayClient;
 import io.pgbaton.cluster.access.Brokers;
 import io.pgbaton.cluster.access.EtcdAccess;
 import io.pgbaton.cluster.access.ServerAddress;
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

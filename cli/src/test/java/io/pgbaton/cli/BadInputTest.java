@@ -3,7 +3,7 @@ package io.pgbaton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;

@@ -60,7 +60,7 @@ class LongTestsTest {
     @ParameterizedTest
     @CsvSource({
         "events/src/main/java/io/pgbaton/events/EventCodec.java, kafka",
-        "libs/backup/src/main/java/io/pgbaton/backup/PgBackRest.java, backup upgrade sites versions",
+        "libs/backup/src/main/java/io/pgbaton/backup/tool/PgBackRest.java, backup upgrade sites versions",
         "libs/cluster/src/main/java/io/pgbaton/cluster/domain/Epoch.java, recovery sites",
         "libs/connect/src/main/java/io/pgbaton/connect/node/ControlSession.java, recovery upgrade sites dns versions",
         "libs/http/src/main/java/io/pgbaton/http/TokenCheck.java, dns",

@@ -1,7 +1,7 @@
 package io.pgbaton.scheduler.domain;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.Schedule;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchiverState;
-import io.pgbaton.backup.ArchivingRequirements;
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.InactiveSideArchiving;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
+import io.pgbaton.backup.archive.ArchiverState;
+import io.pgbaton.backup.archive.ArchivingRequirements;
+import io.pgbaton.backup.archive.InactiveSideArchiving;
+import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;

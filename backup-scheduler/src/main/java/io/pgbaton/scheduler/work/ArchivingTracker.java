@@ -1,9 +1,9 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchiverState;
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.PrimaryServer;
+import io.pgbaton.backup.archive.ArchiverState;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.time.Duration;

@@ -1,15 +1,15 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchivingRequirements;
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.DamagedPages;
-import io.pgbaton.backup.FirstCheckpoint;
 import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyServer;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.BackupRun;
+import io.pgbaton.backup.archive.ArchivingRequirements;
+import io.pgbaton.backup.archive.FirstCheckpoint;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.BackupFailed;

@@ -1,16 +1,16 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.ArchiverWait;
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.CopyVerifier;
-import io.pgbaton.backup.DrillDirectory;
-import io.pgbaton.backup.Heartbeats;
-import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.Restored;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.BackupRun;
+import io.pgbaton.backup.host.DrillDirectory;
+import io.pgbaton.backup.restore.ArchiverWait;
+import io.pgbaton.backup.restore.CopyVerifier;
+import io.pgbaton.backup.restore.Heartbeats;
+import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.Restored;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.DrillCompleted;
 import io.pgbaton.events.DrillFailed;

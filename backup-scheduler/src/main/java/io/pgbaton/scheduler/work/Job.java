@@ -1,7 +1,7 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.cluster.domain.BackupRun;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.function.Consumer;
 

@@ -1,9 +1,9 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.store.Versioned;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.DamagedPages;
 import io.pgbaton.backup.PrimaryServer;
-import io.pgbaton.backup.PrimaryWalState;
-import io.pgbaton.backup.Repository;
 import io.pgbaton.backup.StandbyBackupException;
 import io.pgbaton.backup.StandbyServer;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.cluster.domain.BackupRun;
+import io.pgbaton.backup.archive.PrimaryWalState;
+import io.pgbaton.backup.archive.Repository;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.BackupCompleted;

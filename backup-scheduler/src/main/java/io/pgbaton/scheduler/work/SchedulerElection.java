@@ -1,6 +1,6 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.backup.BackupTool;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.LeaderElection;

@@ -1,11 +1,11 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.DamagedPages;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.BackupKeys;

@@ -1,7 +1,7 @@
 package io.pgbaton.scheduler.work;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Change;

@@ -1,14 +1,14 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.PrimaryWalState;
-import io.pgbaton.backup.Repository;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.backup.archive.PrimaryWalState;
+import io.pgbaton.backup.archive.Repository;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;

@@ -2,8 +2,8 @@ package io.pgbaton.scheduler.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.Schedule;
 import io.pgbaton.scheduler.domain.RunPlan.Step;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.backup.ArchivingPrimary;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pgbaton.backup.ArchivingPrimary;
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cluster.domain.BackupRun;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

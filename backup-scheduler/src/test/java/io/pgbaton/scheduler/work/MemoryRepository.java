@@ -1,11 +1,11 @@
 package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
 import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyBackupException;
 import io.pgbaton.backup.StandbyServer;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Lsn;
 import java.nio.file.Path;
 import java.util.ArrayList;

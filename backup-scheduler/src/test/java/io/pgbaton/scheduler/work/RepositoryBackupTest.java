@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyServer;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.cluster.domain.BackupRun;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

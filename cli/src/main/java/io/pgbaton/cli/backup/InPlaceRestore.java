@@ -1,18 +1,18 @@
 package io.pgbaton.cli.backup;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.DeclaredBackup;
 import io.pgbaton.backup.NoBackup;
-import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.TablespacesNotSupported;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.TablespacesNotSupported;
+import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.TypedConfirmation;
-import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

@@ -1,15 +1,15 @@
 package io.pgbaton.cli.backup;
 
 import io.pgbaton.backup.BackupChains;
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.DeclaredBackup;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
 import io.pgbaton.cli.Times;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

@@ -1,9 +1,9 @@
 package io.pgbaton.cli.backup;
 
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.DeclaredBackup;
-import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.Restored;
+import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.Restored;
+import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
@@ -13,8 +13,8 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Times;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cli.UsageException;
-import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

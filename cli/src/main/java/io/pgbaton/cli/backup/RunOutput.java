@@ -2,8 +2,8 @@ package io.pgbaton.cli.backup;
 
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.operations.audit.OperationRecord;
 import java.time.Duration;
 import java.util.Locale;

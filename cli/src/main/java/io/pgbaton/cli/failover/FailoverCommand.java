@@ -7,7 +7,7 @@ import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Reason;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cli.UsageException;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import io.pgbaton.operations.audit.OperationProgress;
 import io.pgbaton.operations.requests.ClusterOperations;
 import io.pgbaton.operations.requests.OperationRequest;

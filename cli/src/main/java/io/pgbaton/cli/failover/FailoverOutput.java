@@ -3,9 +3,9 @@ package io.pgbaton.cli.failover;
 import io.pgbaton.cli.JournalSteps;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import io.pgbaton.cluster.store.Refusal;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.pgbaton.cli.pod;
 
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.Restored;
+import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.Restored;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;

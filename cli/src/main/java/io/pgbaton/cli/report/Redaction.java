@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.pgbaton.cluster.domain.AlertKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.operations.audit.OperationType;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Table;
-import io.pgbaton.cluster.domain.SiteReport;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

@@ -1,7 +1,7 @@
 package io.pgbaton.cli.switchover;
 
 import io.pgbaton.cli.UsageException;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.operations.requests.OperationRequest;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.pgbaton.cli.switchover;
 
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.measure.ClientFigures;
 import io.pgbaton.measure.MeasuredSwitchover;
 import io.pgbaton.measure.Measurement;

@@ -3,8 +3,8 @@ package io.pgbaton.cli.switchover;
 import io.pgbaton.cli.JournalSteps;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import java.util.Optional;
 
 /** Prints the pre-flight report, progress and result of a switchover, as text or as JSON. */

@@ -1,11 +1,11 @@
 package io.pgbaton.cli.upgrade;
 
-import io.pgbaton.backup.DrillDirectory;
+import io.pgbaton.backup.host.DrillDirectory;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.ClusterCommand;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
-import io.pgbaton.cluster.domain.UpgradeRehearsal;
+import io.pgbaton.cluster.domain.upgrade.UpgradeRehearsal;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

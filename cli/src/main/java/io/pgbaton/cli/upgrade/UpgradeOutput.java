@@ -2,9 +2,9 @@ package io.pgbaton.cli.upgrade;
 
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.Progress;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
-import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.requests.UpgradeRequests;
 import java.util.Objects;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest.State;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest.State;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.cluster.store.Samples;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.ParameterReport;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;

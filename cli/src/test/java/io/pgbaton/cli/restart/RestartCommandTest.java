@@ -3,10 +3,10 @@ package io.pgbaton.cli.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
-import io.pgbaton.cluster.domain.RestartRequest.State;
-import io.pgbaton.cluster.domain.RestartRequest.Step;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
+import io.pgbaton.cluster.domain.request.RestartRequest.State;
+import io.pgbaton.cluster.domain.request.RestartRequest.Step;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;

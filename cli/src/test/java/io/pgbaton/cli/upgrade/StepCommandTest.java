@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;

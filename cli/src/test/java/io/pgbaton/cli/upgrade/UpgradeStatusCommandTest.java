@@ -3,9 +3,9 @@ package io.pgbaton.cli.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cli.CommandConsole;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
-import io.pgbaton.cluster.domain.UpgradeProgress;
-import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.adapter;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Key;

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.adapter;
 
-import io.pgbaton.coordinator.domain.CalmEvidence;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.LastAnswer;
-import io.pgbaton.coordinator.domain.LatestObservations;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.LastAnswer;
+import io.pgbaton.coordinator.domain.evidence.LatestObservations;
+import io.pgbaton.coordinator.domain.verdict.CalmEvidence;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;

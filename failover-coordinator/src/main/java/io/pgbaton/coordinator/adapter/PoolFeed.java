@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
-import io.pgbaton.coordinator.domain.PoolReachability;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 

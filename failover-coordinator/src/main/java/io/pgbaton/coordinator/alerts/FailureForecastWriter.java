@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.journal.JournalStore;

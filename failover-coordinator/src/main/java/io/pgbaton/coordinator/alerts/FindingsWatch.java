@@ -2,12 +2,12 @@ package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Findings;
 import io.pgbaton.coordinator.domain.finding.Forecast;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.NodeState;
 import java.util.SortedSet;

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.alerts;
 
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.PrimaryJudged;
 import java.time.Instant;

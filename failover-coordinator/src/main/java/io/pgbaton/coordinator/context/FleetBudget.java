@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Versioned;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

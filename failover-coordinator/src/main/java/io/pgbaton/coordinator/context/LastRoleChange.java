@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.context;
 
-import io.pgbaton.coordinator.domain.AgedObservation;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

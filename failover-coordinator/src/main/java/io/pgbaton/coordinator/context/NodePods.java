@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.context;
 
-import io.pgbaton.coordinator.recovery.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

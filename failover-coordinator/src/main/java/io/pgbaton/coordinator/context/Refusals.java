@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.context;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalStore;

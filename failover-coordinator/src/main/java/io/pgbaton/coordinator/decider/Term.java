@@ -16,7 +16,7 @@ import io.pgbaton.coordinator.adapter.WarmDialer;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Engine;
 import io.pgbaton.coordinator.context.NodePods;
-import io.pgbaton.coordinator.domain.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.identity.IdentityWatch;
 import io.pgbaton.coordinator.identity.RouteWatch;
 import io.pgbaton.coordinator.journal.JournalStore;

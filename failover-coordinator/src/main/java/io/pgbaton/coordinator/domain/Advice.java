@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.domain;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeState;
 import java.util.Collection;
 import java.util.Map;

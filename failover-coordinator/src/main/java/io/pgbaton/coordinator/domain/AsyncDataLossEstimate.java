@@ -5,6 +5,8 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.NodeState;
 import java.util.Collection;
 import java.util.Comparator;

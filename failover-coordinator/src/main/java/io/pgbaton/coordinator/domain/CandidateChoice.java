@@ -192,7 +192,7 @@ public final class CandidateChoice {
      * Returns the order of preference among nodes with equal WAL positions: the old primary's
      * region first, then priority, then name.
      */
-    static Comparator<String> preference(ClusterSpec spec, String oldPrimary) {
+    public static Comparator<String> preference(ClusterSpec spec, String oldPrimary) {
         String home = spec.node(oldPrimary).map(ClusterSpec.Node::region).orElse("");
         return Comparator.<String, Boolean>comparing(
                         node -> !spec.nodeOrThrow(node).region().equals(home))

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.domain;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.LastAnswer;
 import io.pgbaton.events.NodeState;
 import java.util.Optional;
 import java.util.SortedMap;

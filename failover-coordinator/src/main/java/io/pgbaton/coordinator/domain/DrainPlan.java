@@ -1,9 +1,10 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Quantity;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;

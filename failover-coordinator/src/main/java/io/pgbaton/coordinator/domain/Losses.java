@@ -1,9 +1,11 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.FailoverReport;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.request.FailoverReport;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.LastAnswer;
 import io.pgbaton.events.NodeState;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;

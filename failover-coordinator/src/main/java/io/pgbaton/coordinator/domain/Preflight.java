@@ -2,10 +2,14 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package io.pgbaton.coordinator.domain;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.events.NodeState;
 import java.util.ArrayList;
 import java.util.List;

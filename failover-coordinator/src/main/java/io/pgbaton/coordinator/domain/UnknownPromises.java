@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

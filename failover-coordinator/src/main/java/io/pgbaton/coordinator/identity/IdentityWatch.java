@@ -2,11 +2,11 @@ package io.pgbaton.coordinator.identity;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.NodeIdentity;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.KnownServers;

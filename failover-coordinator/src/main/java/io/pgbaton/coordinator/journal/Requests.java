@@ -1,14 +1,14 @@
 package io.pgbaton.coordinator.journal;
 
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RoleSecrets;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
-import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RoleSecrets;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Consent;

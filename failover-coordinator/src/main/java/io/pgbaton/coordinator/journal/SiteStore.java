@@ -2,10 +2,10 @@ package io.pgbaton.coordinator.journal;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
-import io.pgbaton.cluster.domain.SiteRecord;
-import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.domain.site.SiteRecord;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.kubernetes;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.ClusterView;
@@ -13,8 +13,8 @@ import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.NodePods.Labels;
-import io.pgbaton.coordinator.domain.AgedObservation;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.operations.alerts.AlertBoard;

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ArchivePermit;
 import io.pgbaton.connect.node.ControlSession;

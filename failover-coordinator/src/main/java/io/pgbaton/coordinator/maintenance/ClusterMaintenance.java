@@ -6,7 +6,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.parameters.ParameterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.HeldStandbyWal;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.FollowerRepair;
 import io.pgbaton.coordinator.recovery.HeldStandby;

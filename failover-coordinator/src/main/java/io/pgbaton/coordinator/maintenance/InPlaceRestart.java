@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.Requests;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
-import io.pgbaton.coordinator.domain.NextStart;
+import io.pgbaton.coordinator.domain.restart.NextStart;
 import io.pgbaton.coordinator.parameters.NodeParameters;
 import io.pgbaton.operations.readiness.FitnessReader;
 import io.pgbaton.operations.readiness.LoginAttempt;

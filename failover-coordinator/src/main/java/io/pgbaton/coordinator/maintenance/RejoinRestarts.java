@@ -1,19 +1,19 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Quorum;
-import io.pgbaton.coordinator.domain.StreamingStandbys;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;

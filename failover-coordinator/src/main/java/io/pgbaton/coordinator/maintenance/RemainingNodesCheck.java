@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.RestartRequest.RestartStep;
-import io.pgbaton.cluster.domain.RestartRequest.State;
-import io.pgbaton.cluster.domain.RestartRequest.Step;
-import io.pgbaton.coordinator.domain.NextStart;
-import io.pgbaton.coordinator.domain.RestartCheck;
-import io.pgbaton.coordinator.domain.RestartPlan;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
+import io.pgbaton.cluster.domain.request.RestartRequest.State;
+import io.pgbaton.cluster.domain.request.RestartRequest.Step;
+import io.pgbaton.coordinator.domain.restart.NextStart;
+import io.pgbaton.coordinator.domain.restart.RestartCheck;
+import io.pgbaton.coordinator.domain.restart.RestartPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.recovery.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

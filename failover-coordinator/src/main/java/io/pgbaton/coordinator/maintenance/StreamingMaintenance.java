@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.LoginLimit;
 import io.pgbaton.connect.node.NodeDialer;
@@ -15,10 +15,10 @@ import io.pgbaton.coordinator.alerts.SchedulerWatch;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Relocation;
-import io.pgbaton.coordinator.domain.StreamingStandbys;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.coordinator.identity.DuplicateStandbys;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.migration;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.domain.Timers;

@@ -5,7 +5,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.migration.MigrationState.Agent;
-import io.pgbaton.coordinator.recovery.HostCommand;
+import io.pgbaton.coordinator.recovery.host.HostCommand;
 import io.pgbaton.operations.patroni.PatroniMember;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.parameters;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.context.Alert;

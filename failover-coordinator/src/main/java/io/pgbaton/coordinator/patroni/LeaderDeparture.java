@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package io.pgbaton.coordinator.patroni;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.patroni.PatroniMember;

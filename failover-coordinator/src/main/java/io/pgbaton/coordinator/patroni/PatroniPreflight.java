@@ -1,13 +1,13 @@
 package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverReport.Check;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Judgement;
-import io.pgbaton.coordinator.domain.PoolReachability;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.util.ArrayList;
 import java.util.Comparator;

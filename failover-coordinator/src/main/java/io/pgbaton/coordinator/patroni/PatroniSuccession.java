@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Eligibility;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.operations.patroni.PatroniFitness;
 import io.pgbaton.operations.patroni.PatroniMember;

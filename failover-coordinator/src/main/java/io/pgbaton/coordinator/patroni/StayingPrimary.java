@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.patroni;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.coordinator.domain.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.operations.patroni.PatroniState;
 import java.time.Duration;
 import java.time.Instant;

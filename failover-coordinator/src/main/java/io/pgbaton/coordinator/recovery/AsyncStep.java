@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutionException;
  * #join}. If its result is a {@link ControlSession}, closing the step closes that session, even if
  * the work ends later.
  */
-final class AsyncStep<T> implements AutoCloseable {
+public final class AsyncStep<T> implements AutoCloseable {
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
@@ -19,11 +19,11 @@ final class AsyncStep<T> implements AutoCloseable {
 
     /** Work that may fail with a {@link NodeException}. */
     @FunctionalInterface
-    interface Work<T> {
+    public interface Work<T> {
         T run() throws NodeException;
     }
 
-    static <T> AsyncStep<T> start(String name, Work<T> work) {
+    public static <T> AsyncStep<T> start(String name, Work<T> work) {
         AsyncStep<T> step = new AsyncStep<>();
         Thread.ofVirtual()
                 .name(name)
@@ -42,7 +42,7 @@ final class AsyncStep<T> implements AutoCloseable {
      * Waits for the work to end, and returns its result. The wait has no timeout: the work must
      * limit its own duration.
      */
-    T join() throws NodeException {
+    public T join() throws NodeException {
         try {
             return result.get();
         } catch (ExecutionException e) {

@@ -14,7 +14,7 @@ public record Deadline(long nanos) {
     }
 
     /** Returns the remaining time, which is negative once the deadline has passed. */
-    long remainingNanos() {
+    public long remainingNanos() {
         return nanos - System.nanoTime();
     }
 

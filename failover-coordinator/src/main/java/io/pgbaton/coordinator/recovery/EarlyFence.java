@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.recovery.host.FenceCommand;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Standbys whose replay is delayed or paused are left out, unless the others are not enough
  * (docs/failover.md, "Held standbys").
  */
-final class ParallelRevocation implements AutoCloseable {
+public final class ParallelRevocation implements AutoCloseable {
 
     private final Map<String, Standby> revoked = new TreeMap<>();
     private final Map<String, String> against = new TreeMap<>();
@@ -78,7 +78,7 @@ final class ParallelRevocation implements AutoCloseable {
     /**
      * Starts opening a locked session to each of these nodes, without changing anything on them.
      */
-    void open(NodeAccess access, Collection<String> nodes) {
+    public void open(NodeAccess access, Collection<String> nodes) {
         for (String node : nodes) {
             if (asked.putIfAbsent(node, new CompletableFuture<>()) == null) {
                 Thread.ofVirtual().name("revoke-" + node).start(() -> deliver(access, node, true));
@@ -105,12 +105,12 @@ final class ParallelRevocation implements AutoCloseable {
      * Lets the opened standbys raise their promise and write the revocation's settings to their
      * configuration files. They keep replicating until the revocation loads those settings.
      */
-    void prepare() {
+    public void prepare() {
         preparing.complete(true);
     }
 
     /** Waits until all standbys are prepared, but no longer than {@code settle}. */
-    void awaitPrepared(Duration settle) {
+    public void awaitPrepared(Duration settle) {
         // A standby that is late finishes writing its settings while clients are paused.
         Poll.within(settle)
                 .untilTrue(() -> asked.values().stream().allMatch(CompletableFuture::isDone));
@@ -121,7 +121,7 @@ final class ParallelRevocation implements AutoCloseable {
      *
      * @param settle how long to wait for the remaining standbys once enough are revoked
      */
-    void revokeAll(Duration settle, Predicate<Set<String>> enough) {
+    public void revokeAll(Duration settle, Predicate<Set<String>> enough) {
         preparing.complete(true);
         revoking.complete(true);
         collect(asked.size(), settle, enough);
@@ -268,12 +268,12 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     /** Returns the revoked standbys, by name. */
-    Map<String, Standby> revoked() {
+    public Map<String, Standby> revoked() {
         return revoked;
     }
 
     /** Returns the reason for each standby whose revocation failed or was skipped. */
-    Map<String, String> failureReasons() {
+    public Map<String, String> failureReasons() {
         return against;
     }
 
@@ -283,7 +283,7 @@ final class ParallelRevocation implements AutoCloseable {
     }
 
     /** Returns the prepared standbys whose replay is paused or delayed. */
-    Set<String> pausedOrDelayed() {
+    public Set<String> pausedOrDelayed() {
         return Set.copyOf(pausedOrDelayed);
     }
 

@@ -28,7 +28,7 @@ import java.util.Map;
  * by the decider that chose it, or by a successor. Each step checks the current state first, so
  * that it can be repeated (I10).
  */
-final class PromoteAndSeal {
+public final class PromoteAndSeal {
 
     private final RecoveryContext context;
     private final JournalStore book;
@@ -42,7 +42,8 @@ final class PromoteAndSeal {
      */
     private boolean resumed;
 
-    PromoteAndSeal(RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
+    public PromoteAndSeal(
+            RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
         this.context = context;
         this.book = book;
         this.times = times;
@@ -56,7 +57,7 @@ final class PromoteAndSeal {
      *
      * @param chosen the journal with the candidate, not yet written to etcd
      */
-    Outcome runAfterChoice(Journal chosen, ParallelRevocation revocation) {
+    public Outcome runAfterChoice(Journal chosen, ParallelRevocation revocation) {
         String node = candidate(chosen).node();
         Standby standby = revocation.revoked().get(node);
         if (standby == null) {

@@ -32,14 +32,15 @@ import org.jspecify.annotations.Nullable;
  * sealed. Without this, a false alarm combined with a lost voter would cause a permanent outage.
  * The promoted candidate of an abandoned epoch can be reinstated similarly.
  */
-final class Readoption {
+public final class Readoption {
 
     private final RecoveryContext context;
     private final JournalStore book;
     private final StepTimes times;
     private final NodeAccess access;
 
-    Readoption(RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
+    public Readoption(
+            RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
         this.context = context;
         this.book = book;
         this.times = times;
@@ -54,7 +55,7 @@ final class Readoption {
      *
      * @param revoked the revoked standbys (R), whose WAL provides that proof
      */
-    Outcome tryInsteadOfPromotion(
+    public Outcome tryInsteadOfPromotion(
             Journal journal, Veto veto, Map<String, String> against, Collection<Revoked> revoked) {
         AbandonedEpochs unsealed = new AbandonedEpochs(topology(), book.epochs());
         if (unsealed.mayReadopt(

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.recovery;
 
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.coordinator.domain.AbandonedEpochs;
 import io.pgbaton.coordinator.domain.Branches;
@@ -238,7 +238,7 @@ public final class Recovery {
                                 : Mandate.AUTOMATIC);
     }
 
-    static Map<String, String> restoreCommands(List<Revoked> revoked) {
+    public static Map<String, String> restoreCommands(List<Revoked> revoked) {
         Map<String, String> commands = new TreeMap<>();
         for (Revoked r : revoked) {
             if (r.restoreCommand() != null) {

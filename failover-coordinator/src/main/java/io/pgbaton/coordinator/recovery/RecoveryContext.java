@@ -8,8 +8,9 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.Veto;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import io.pgbaton.events.RecoveryAborted;
 import io.pgbaton.events.RecoveryAdvanced;
 import io.pgbaton.events.RecoveryRefused;
@@ -84,7 +85,7 @@ public record RecoveryContext(
         return spec.nodes().stream().map(ClusterSpec.Node::name).toList();
     }
 
-    List<String> nodesWithout(String node) {
+    public List<String> nodesWithout(String node) {
         return nodes().stream().filter(name -> !name.equals(node)).toList();
     }
 

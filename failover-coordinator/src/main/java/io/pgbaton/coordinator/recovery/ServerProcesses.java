@@ -9,19 +9,19 @@ package io.pgbaton.coordinator.recovery;
  * <p>Source: PostgreSQL, system_views.sql, the definitions of both views. The columns have the same
  * names as in the views, but a role is given only by its OID ({@code usesysid}).
  */
-final class ServerProcesses {
+public final class ServerProcesses {
 
     /** A FROM clause with one row for each server process. */
-    static final String ALL = "pg_stat_get_activity(null)";
+    public static final String ALL = "pg_stat_get_activity(null)";
 
     /** A FROM clause with one row for each walsender, without the name of its standby. */
-    static final String WALSENDERS = "pg_stat_get_wal_senders()";
+    public static final String WALSENDERS = "pg_stat_get_wal_senders()";
 
     /**
      * A FROM clause with one row for each walsender, with the name of its standby as {@code
      * application_name}.
      */
-    static final String NAMED_WALSENDERS = WALSENDERS + " join " + ALL + " using (pid)";
+    public static final String NAMED_WALSENDERS = WALSENDERS + " join " + ALL + " using (pid)";
 
     private ServerProcesses() {}
 }

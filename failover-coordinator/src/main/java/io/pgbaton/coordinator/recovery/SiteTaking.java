@@ -10,7 +10,7 @@ import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Sql;
-import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.site.Baton;
 import io.pgbaton.coordinator.journal.JournalStore;
 import java.util.Collection;
 import java.util.Collections;

@@ -12,7 +12,7 @@ import io.pgbaton.coordinator.domain.Revoked;
  * @param control the locked session
  * @param replication a session over the replication protocol, used only for reading
  */
-record Standby(Revoked facts, ControlSession control, Session replication)
+public record Standby(Revoked facts, ControlSession control, Session replication)
         implements AutoCloseable {
 
     String node() {

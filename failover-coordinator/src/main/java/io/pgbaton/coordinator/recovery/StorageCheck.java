@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverReport.Check;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import java.util.ArrayList;

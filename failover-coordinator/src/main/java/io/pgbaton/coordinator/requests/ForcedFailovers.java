@@ -1,17 +1,17 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
-import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.coordinator.context.DeciderContext;
-import io.pgbaton.coordinator.domain.Evidence;
 import io.pgbaton.coordinator.domain.ForcePreflight;
-import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Veto;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.Recovery;

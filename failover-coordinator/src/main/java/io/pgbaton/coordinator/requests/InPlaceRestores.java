@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.requests;
 
 import io.pgbaton.cluster.access.ScramSecret;
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RoleSecrets;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RoleSecrets;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;

@@ -1,17 +1,17 @@
 package io.pgbaton.coordinator.requests;
 
 import io.pgbaton.cluster.domain.FleetLedger;
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.context.Vetoes;
-import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Timers;
-import io.pgbaton.coordinator.domain.Verdict;
 import io.pgbaton.coordinator.domain.Veto;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Duration;

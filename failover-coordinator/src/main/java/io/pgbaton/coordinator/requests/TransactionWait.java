@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.coordinator.recovery.ClientTransactions;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.NodeAccess;
+import io.pgbaton.coordinator.recovery.switchover.ClientTransactions;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.requests;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeException;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
@@ -9,8 +9,8 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.StepGuard;
-import io.pgbaton.coordinator.domain.SiteNodeState;
-import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.coordinator.domain.site.SiteNodeState;
+import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

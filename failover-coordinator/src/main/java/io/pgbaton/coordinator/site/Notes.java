@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.site;
 
-import io.pgbaton.cluster.domain.SiteNote;
+import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;

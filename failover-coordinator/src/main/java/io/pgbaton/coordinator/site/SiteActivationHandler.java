@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
-import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.coordinator.domain.SiteNodeState;
-import io.pgbaton.coordinator.domain.SiteSnapshot;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.site.SiteNodeState;
+import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import io.pgbaton.coordinator.journal.SiteStore;
 import io.pgbaton.coordinator.recovery.SiteTaking;
 import java.util.Collections;

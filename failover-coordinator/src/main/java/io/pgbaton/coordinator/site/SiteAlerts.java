@@ -1,19 +1,19 @@
 package io.pgbaton.coordinator.site;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.domain.SiteNote;
-import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.site.SiteNote;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.coordinator.alerts.FollowerWatch;
 import io.pgbaton.coordinator.context.Alert;
-import io.pgbaton.coordinator.domain.SiteNodeState;
-import io.pgbaton.coordinator.domain.SiteReports;
-import io.pgbaton.coordinator.domain.SiteSnapshot;
 import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.site.SiteNodeState;
+import io.pgbaton.coordinator.domain.site.SiteReports;
+import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.alerts.AlertClock;
 import java.time.Duration;

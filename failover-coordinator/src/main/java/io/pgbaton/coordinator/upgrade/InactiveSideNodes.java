@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.upgrade;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.UpgradeProgress;
-import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.Timers;
-import io.pgbaton.coordinator.recovery.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.pgbaton.coordinator.upgrade;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.domain.UpgradeProgress;
-import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Alert;

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.upgrade;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.domain.UpgradeProgress;
-import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.spec.InactiveSideFile;
@@ -17,9 +17,9 @@ import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.Outcome;
-import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
-import io.pgbaton.coordinator.recovery.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
+import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import io.pgbaton.operations.upgrade.RowComparison;
 import io.pgbaton.operations.upgrade.SideDatabases;
 import io.pgbaton.operations.upgrade.SideReplication;

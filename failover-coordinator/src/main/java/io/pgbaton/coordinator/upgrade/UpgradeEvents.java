@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.upgrade;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.events.UpgradeAdvanced;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.domain.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;

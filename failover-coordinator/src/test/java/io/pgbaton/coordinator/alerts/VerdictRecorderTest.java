@@ -3,9 +3,9 @@ package io.pgbaton.coordinator.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.coordinator.decider.FakeDecider;
-import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Judgements;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.recovery.Recovery;
 import java.time.Duration;

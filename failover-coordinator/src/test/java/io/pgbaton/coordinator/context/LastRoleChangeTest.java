@@ -3,8 +3,8 @@ package io.pgbaton.coordinator.context;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.domain.AgedObservation;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Veto;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.connect.node.FakeSession;
 import io.pgbaton.connect.node.Rows;
-import io.pgbaton.coordinator.domain.StorageError;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.StorageError;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
@@ -13,8 +12,9 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.cluster.domain.SlotNames;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;

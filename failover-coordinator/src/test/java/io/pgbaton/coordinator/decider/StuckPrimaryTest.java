@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.Refusals;
-import io.pgbaton.coordinator.domain.Judgement;
 import io.pgbaton.coordinator.domain.Judgements;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.RecoveryRefused;
 import java.time.Duration;
 import java.util.List;

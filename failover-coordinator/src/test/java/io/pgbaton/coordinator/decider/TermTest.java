@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;

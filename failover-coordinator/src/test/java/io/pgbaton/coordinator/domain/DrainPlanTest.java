@@ -2,9 +2,10 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
@@ -12,30 +14,30 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@link Evidence} one observation at a time. Observations are 100 ms old by default. */
-final class EvidenceBuilder {
+public final class EvidenceBuilder {
 
     private static final Duration AGE = Duration.ofMillis(100);
 
     private final Map<String, Map<String, AgedObservation>> byNode = new TreeMap<>();
 
-    EvidenceBuilder answered(String node, String... vantages) {
+    public EvidenceBuilder answered(String node, String... vantages) {
         return state(node, primary(), vantages);
     }
 
     /** Adds a series of {@code count} refused connections that has lasted for the given time. */
-    EvidenceBuilder refused(String node, int count, long lastedMillis, String... vantages) {
+    public EvidenceBuilder refused(String node, int count, long lastedMillis, String... vantages) {
         return outcome(node, ProbeOutcome.REFUSED, count, lastedMillis, vantages);
     }
 
-    EvidenceBuilder silent(String node, long lastedMillis, String... vantages) {
+    public EvidenceBuilder silent(String node, long lastedMillis, String... vantages) {
         return outcome(node, ProbeOutcome.SILENT, 9, lastedMillis, vantages);
     }
 
-    EvidenceBuilder restarting(String node, long lastedMillis, String... vantages) {
+    public EvidenceBuilder restarting(String node, long lastedMillis, String... vantages) {
         return outcome(node, ProbeOutcome.RESTARTING, 9, lastedMillis, vantages);
     }
 
-    EvidenceBuilder outcome(
+    public EvidenceBuilder outcome(
             String node, ProbeOutcome outcome, int count, long lastedMillis, String... vantages) {
         for (String vantage : vantages) {
             put(seen(node, vantage, outcome, count, lastedMillis, null), AGE);
@@ -47,7 +49,7 @@ final class EvidenceBuilder {
      * Adds that the node has been missed for the given time, while the latest outcome has only just
      * begun.
      */
-    EvidenceBuilder missed(
+    public EvidenceBuilder missed(
             String node, ProbeOutcome outcome, long missingMillis, String... vantages) {
         for (String vantage : vantages) {
             put(seen(node, vantage, outcome, 1, 0, missingMillis, null), AGE);
@@ -55,21 +57,21 @@ final class EvidenceBuilder {
         return this;
     }
 
-    EvidenceBuilder state(String node, NodeState state, String... vantages) {
+    public EvidenceBuilder state(String node, NodeState state, String... vantages) {
         for (String vantage : vantages) {
             put(seen(node, vantage, ProbeOutcome.ANSWERED, 9, 9000, state), AGE);
         }
         return this;
     }
 
-    EvidenceBuilder streaming(String... nodes) {
+    public EvidenceBuilder streaming(String... nodes) {
         for (String node : nodes) {
             state(node, standby("streaming", 10L), "a", "b", "c");
         }
         return this;
     }
 
-    EvidenceBuilder cutOff(String... nodes) {
+    public EvidenceBuilder cutOff(String... nodes) {
         for (String node : nodes) {
             state(node, standby(null, null), "a", "b", "c");
         }
@@ -77,7 +79,7 @@ final class EvidenceBuilder {
     }
 
     /** Sets the age of all observations of this node that were added so far. */
-    EvidenceBuilder aged(String node, Duration age) {
+    public EvidenceBuilder aged(String node, Duration age) {
         Map<String, AgedObservation> of = byNode.getOrDefault(node, Map.of());
         List.copyOf(of.values()).forEach(s -> put(s.seen(), age));
         return this;
@@ -87,7 +89,7 @@ final class EvidenceBuilder {
      * Adds a heartbeat outcome, and how long it has lasted, to these vantages' existing
      * observations of the node.
      */
-    EvidenceBuilder heartbeats(
+    public EvidenceBuilder heartbeats(
             String node, HeartbeatOutcome outcome, long ageMillis, String... vantages) {
         for (String vantage : vantages) {
             heartbeat(node, vantage, new NodeObserved.Heartbeat(3, outcome, ageMillis));
@@ -95,7 +97,8 @@ final class EvidenceBuilder {
         return this;
     }
 
-    EvidenceBuilder heartbeat(String node, String vantage, NodeObserved.Heartbeat heartbeat) {
+    public EvidenceBuilder heartbeat(
+            String node, String vantage, NodeObserved.Heartbeat heartbeat) {
         AgedObservation known = known(node).get(vantage);
         if (known == null) {
             throw new IllegalStateException(vantage + " has not seen " + node);
@@ -104,7 +107,7 @@ final class EvidenceBuilder {
     }
 
     /** Adds the outcome of new logins to these vantages' existing observations of the node. */
-    EvidenceBuilder logins(String node, NodeObserved.Logins logins, String... vantages) {
+    public EvidenceBuilder logins(String node, NodeObserved.Logins logins, String... vantages) {
         for (String vantage : vantages) {
             AgedObservation known = Objects.requireNonNull(known(node).get(vantage));
             NodeObserved seen = known.seen();
@@ -124,7 +127,7 @@ final class EvidenceBuilder {
      * Makes all existing observations of the node report that it has received nothing for the given
      * time.
      */
-    EvidenceBuilder dry(String node, long stalledMillis) {
+    public EvidenceBuilder dry(String node, long stalledMillis) {
         for (AgedObservation known : List.copyOf(known(node).values())) {
             put(with(known.seen(), known.seen().heartbeat(), stalledMillis), known.age());
         }
@@ -135,7 +138,7 @@ final class EvidenceBuilder {
      * Makes one vantage report that the node has received nothing for the given time, or omit that
      * value if it is null.
      */
-    EvidenceBuilder dry(String node, String vantage, @Nullable Long stalledMillis) {
+    public EvidenceBuilder dry(String node, String vantage, @Nullable Long stalledMillis) {
         AgedObservation known = known(node).get(vantage);
         if (known == null) {
             throw new IllegalStateException(vantage + " has not seen " + node);
@@ -158,24 +161,24 @@ final class EvidenceBuilder {
         return byNode.getOrDefault(node, Map.of());
     }
 
-    EvidenceBuilder put(NodeObserved seen, Duration age) {
+    public EvidenceBuilder put(NodeObserved seen, Duration age) {
         byNode.computeIfAbsent(seen.node(), n -> new TreeMap<>())
                 .put(seen.vantage(), new AgedObservation(seen, age));
         return this;
     }
 
-    EvidenceBuilder without(String node, String vantage) {
+    public EvidenceBuilder without(String node, String vantage) {
         byNode.getOrDefault(node, new TreeMap<>()).remove(vantage);
         return this;
     }
 
-    Evidence evidence() {
+    public Evidence evidence() {
         Map<String, Map<String, AgedObservation>> copy = new TreeMap<>();
         byNode.forEach((node, of) -> copy.put(node, Map.copyOf(of)));
         return new Evidence(copy);
     }
 
-    static NodeObserved seen(
+    public static NodeObserved seen(
             String node,
             String vantage,
             ProbeOutcome outcome,
@@ -185,7 +188,7 @@ final class EvidenceBuilder {
         return seen(node, vantage, outcome, count, lastedMillis, null, state);
     }
 
-    static NodeObserved seen(
+    public static NodeObserved seen(
             String node,
             String vantage,
             ProbeOutcome outcome,
@@ -239,11 +242,11 @@ final class EvidenceBuilder {
                 logins);
     }
 
-    static NodeState primary() {
+    public static NodeState primary() {
         return state(false, false, null);
     }
 
-    static NodeState fenced() {
+    public static NodeState fenced() {
         return state(false, true, null);
     }
 
@@ -251,7 +254,7 @@ final class EvidenceBuilder {
      * Returns a standby whose WAL receiver has this status, or that has no receiver if the status
      * is null.
      */
-    static NodeState standby(@Nullable String status, @Nullable Long lastMessageAgeMillis) {
+    public static NodeState standby(@Nullable String status, @Nullable Long lastMessageAgeMillis) {
         return state(
                 true,
                 false,
@@ -286,7 +289,7 @@ final class EvidenceBuilder {
      * Returns a standby that streams from the given address, and has recently received a message
      * from it.
      */
-    static NodeState streamsFrom(@Nullable String host, int port, String slot) {
+    public static NodeState streamsFrom(@Nullable String host, int port, String slot) {
         return state(true, false, new NodeState.Receiver("streaming", host, port, slot, 10L));
     }
 

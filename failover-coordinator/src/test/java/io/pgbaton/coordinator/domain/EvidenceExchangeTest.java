@@ -7,6 +7,7 @@ import static io.pgbaton.coordinator.domain.TwoClocks.of;
 import static io.pgbaton.coordinator.domain.TwoClocks.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.coordinator.domain.evidence.LatestObservations;
 import java.time.Duration;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

@@ -3,6 +3,8 @@ package io.pgbaton.coordinator.domain;
 import static io.pgbaton.coordinator.domain.TwoClocks.nanos;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

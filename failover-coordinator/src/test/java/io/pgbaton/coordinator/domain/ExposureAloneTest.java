@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.verdict.Judge;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
 import java.util.List;

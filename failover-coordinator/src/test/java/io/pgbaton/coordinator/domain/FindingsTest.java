@@ -3,11 +3,13 @@ package io.pgbaton.coordinator.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.FailureForecast;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.coordinator.domain.finding.Findings;
 import io.pgbaton.coordinator.domain.finding.Forecast;
+import io.pgbaton.coordinator.domain.verdict.Judge;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** Creates test data for a cluster with the nodes pg1 to pgN, in which pg1 is the primary. */
-final class Fixtures {
+public final class Fixtures {
 
-    static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+    public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private Fixtures() {}
 
@@ -32,11 +32,11 @@ final class Fixtures {
                 name, "10.0.0." + name.substring(2), 5432, region, priority, true);
     }
 
-    static ClusterSpec spec(int nodes) {
+    public static ClusterSpec spec(int nodes) {
         return spec(IntStream.rangeClosed(1, nodes).mapToObj(i -> node("pg" + i)).toList());
     }
 
-    static ClusterSpec spec(ClusterSpec.Node... nodes) {
+    public static ClusterSpec spec(ClusterSpec.Node... nodes) {
         return spec(List.of(nodes));
     }
 
@@ -44,7 +44,7 @@ final class Fixtures {
      * Returns a cluster with the given number of nodes, in which the named nodes are not
      * promotable.
      */
-    static ClusterSpec specNeverPromoting(int nodes, String... never) {
+    public static ClusterSpec specNeverPromoting(int nodes, String... never) {
         return spec(
                 IntStream.rangeClosed(1, nodes)
                         .mapToObj(i -> "pg" + i)
@@ -52,11 +52,11 @@ final class Fixtures {
                         .toList());
     }
 
-    static ClusterSpec spec(List<ClusterSpec.Node> nodes) {
+    public static ClusterSpec spec(List<ClusterSpec.Node> nodes) {
         return spec(nodes, List.of("a", "b", "c"));
     }
 
-    static ClusterSpec spec(List<ClusterSpec.Node> nodes, List<String> vantages) {
+    public static ClusterSpec spec(List<ClusterSpec.Node> nodes, List<String> vantages) {
         ClusterSpec.Role role = new ClusterSpec.Role("pgbaton", Path.of("/secret"));
         return new ClusterSpec(
                 "orders",
@@ -109,18 +109,18 @@ final class Fixtures {
                 spec.pools());
     }
 
-    static QuorumRule rule(int epoch, String primary, int n, String... voters) {
+    public static QuorumRule rule(int epoch, String primary, int n, String... voters) {
         return new QuorumRule(new Epoch(epoch), primary, new TreeSet<>(List.of(voters)), n);
     }
 
     /** Returns a topology of epoch 3 with {@code ANY n} of all standbys. */
-    static Topology topology(int nodes, int n) {
+    public static Topology topology(int nodes, int n) {
         List<String> voters = new ArrayList<>();
         IntStream.rangeClosed(2, nodes).forEach(i -> voters.add("pg" + i));
         return topology(rule(3, "pg1", n, voters.toArray(String[]::new)));
     }
 
-    static Topology topology(QuorumRule rule) {
+    public static Topology topology(QuorumRule rule) {
         return new Topology(rule.epoch(), rule.primary(), rule, null, 1, NOW, "adopted");
     }
 }

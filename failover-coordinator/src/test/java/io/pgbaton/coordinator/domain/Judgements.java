@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,8 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FailoverReport.Line;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.request.FailoverReport.Line;
+import io.pgbaton.coordinator.domain.evidence.LastAnswer;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.coordinator.domain.restart.NextStart;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -56,14 +57,14 @@ public final class NextStarts {
     /**
      * Simulates a restart, after which the node runs with the values in its configuration files.
      */
-    NextStarts restarted(String node) {
+    public NextStarts restarted(String node) {
         nodes.computeIfPresent(
                 node, (_, s) -> with(s, s.configured(), s.configured(), s.dataAsOf()));
         return this;
     }
 
     /** Sets a standby's replay position to a time before the primary's last start. */
-    NextStarts delayed(String node) {
+    public NextStarts delayed(String node) {
         nodes.computeIfPresent(
                 node, (_, s) -> with(s, s.running(), s.configured(), STARTED.minusSeconds(1)));
         return this;

@@ -6,21 +6,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Creates {@link NodeState}s with a given WAL end position. */
-final class NodeStates {
+public final class NodeStates {
 
     private NodeStates() {}
 
-    static NodeState primary(String end, NodeState.Sender... senders) {
+    public static NodeState primary(String end, NodeState.Sender... senders) {
         return state(false, end, null, List.of(), List.of(senders));
     }
 
     /** Returns a standby without a WAL receiver. */
-    static NodeState disconnectedStandby(String end) {
+    public static NodeState disconnectedStandby(String end) {
         return state(true, end, null, List.of(), List.of());
     }
 
     /** Returns a standby that streams from pg1 through its slot of epoch 3. */
-    static NodeState following(String node, String end, String... pendingRestart) {
+    public static NodeState following(String node, String end, String... pendingRestart) {
         return state(
                 true,
                 end,
@@ -29,7 +29,7 @@ final class NodeStates {
                 List.of());
     }
 
-    static NodeState.Sender sender(String node, long lagBytes) {
+    public static NodeState.Sender sender(String node, long lagBytes) {
         return new NodeState.Sender(node, "streaming", "quorum", null, lagBytes);
     }
 

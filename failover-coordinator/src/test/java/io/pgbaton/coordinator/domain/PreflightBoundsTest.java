@@ -2,9 +2,11 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;

@@ -9,6 +9,8 @@ import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.domain.site.SiteNodeState;
+import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,19 +25,19 @@ import org.jspecify.annotations.Nullable;
  * Builds one site's view of pg1 to pg3 at site a, and of pg4 and pg5 at site b. By default no node
  * responds.
  */
-final class SiteViewBuilder {
-    static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
+public final class SiteViewBuilder {
+    public static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");
 
     private final ClusterSpec spec;
     private final Map<String, SiteNodeState> looks = new HashMap<>();
     private final Set<String> refusing = new HashSet<>();
     private final Set<String> unasked = new HashSet<>();
 
-    SiteViewBuilder(String site, String keys) {
+    public SiteViewBuilder(String site, String keys) {
         this.spec = ClusterFiles.atSite(site, keys);
     }
 
-    static Topology topology(long number, String primary, String voter) {
+    public static Topology topology(long number, String primary, String voter) {
         Epoch epoch = new Epoch(number);
         return new Topology(
                 epoch,
@@ -47,7 +49,7 @@ final class SiteViewBuilder {
                 "a test");
     }
 
-    SiteViewBuilder primary(String node, long epoch) {
+    public SiteViewBuilder primary(String node, long epoch) {
         looks.put(node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON));
         return this;
     }
@@ -56,7 +58,7 @@ final class SiteViewBuilder {
      * Adds a standby that follows the primary of an epoch, and whose newest heartbeat is {@code
      * behind} seconds old.
      */
-    SiteViewBuilder standby(String node, long epoch, String primary, int behind) {
+    public SiteViewBuilder standby(String node, long epoch, String primary, int behind) {
         looks.put(
                 node,
                 look(
@@ -68,22 +70,22 @@ final class SiteViewBuilder {
     }
 
     /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
-    SiteViewBuilder disconnected(String node, long epoch, String primary) {
+    public SiteViewBuilder disconnected(String node, long epoch, String primary) {
         looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON));
         return this;
     }
 
-    SiteViewBuilder refusing(String... nodes) {
+    public SiteViewBuilder refusing(String... nodes) {
         refusing.addAll(List.of(nodes));
         return this;
     }
 
-    SiteViewBuilder unasked(String node) {
+    public SiteViewBuilder unasked(String node) {
         unasked.add(node);
         return this;
     }
 
-    SiteSnapshot now() {
+    public SiteSnapshot now() {
         return new SiteSnapshot(
                 spec,
                 looks,

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
@@ -15,13 +16,13 @@ import java.util.Set;
  * voters pg2 and pg3, and pg4, which is not a voter. The order among the vantages, and among the
  * voters, is irrelevant.
  */
-record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
+public record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
 
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final List<String> VOTERS = List.of("pg2", "pg3");
     private static final long LONG = 3000;
 
-    SourceReports {
+    public SourceReports {
         vantages = vantages.stream().sorted().toList();
         voters = voters.stream().sorted().toList();
     }
@@ -111,7 +112,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
     }
 
     /** Returns every combination of reports. */
-    static Set<SourceReports> all() {
+    public static Set<SourceReports> all() {
         Set<SourceReports> all = new LinkedHashSet<>();
         for (Vantage a : Vantage.values()) {
             for (Vantage b : Vantage.values()) {
@@ -136,7 +137,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
     }
 
     /** Returns every combination that results from changing one of these reports. */
-    Set<SourceReports> changed() {
+    public Set<SourceReports> changed() {
         Set<SourceReports> changed = new LinkedHashSet<>();
         for (int i = 0; i < vantages.size(); i++) {
             for (Vantage word : Vantage.values()) {
@@ -160,7 +161,7 @@ record SourceReports(List<Vantage> vantages, List<Voter> voters, Other other) {
         return all;
     }
 
-    Evidence evidence() {
+    public Evidence evidence() {
         EvidenceBuilder seen = new EvidenceBuilder();
         for (int i = 0; i < vantages.size(); i++) {
             vantages.get(i).say(seen, VANTAGES.get(i));

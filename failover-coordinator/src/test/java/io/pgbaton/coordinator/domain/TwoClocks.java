@@ -2,6 +2,9 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.LatestObservations;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
@@ -13,15 +16,15 @@ import java.util.function.Consumer;
  * An {@link LatestObservations} with helpers to fill it. The monitor's wall clock and the
  * coordinator's monotonic clock are unrelated, and have different origins here.
  */
-final class TwoClocks {
+public final class TwoClocks {
 
     private static final long START = 1_000_000_000L;
-    static final Instant WALL = Instant.parse("2026-01-02T03:04:05Z");
+    public static final Instant WALL = Instant.parse("2026-01-02T03:04:05Z");
 
-    final LatestObservations book = new LatestObservations();
+    public final LatestObservations book = new LatestObservations();
 
     /** Adds an observation every 250 ms for long enough that the vantage is trusted. */
-    void settled(String vantage) {
+    public void settled(String vantage) {
         for (long at = 0; at <= 1500; at += 250) {
             arrives(vantage, "pg1", at, at);
         }
@@ -31,15 +34,15 @@ final class TwoClocks {
      * Adds an observation made at millisecond {@code at} of the monitor's clock, which arrives at
      * millisecond {@code arrival} of the coordinator's.
      */
-    boolean arrives(String vantage, String node, long at, long arrival) {
+    public boolean arrives(String vantage, String node, long at, long arrival) {
         return book.add(seen(vantage, node, at), nanos(arrival));
     }
 
-    boolean fresh(String vantage, String node, long now) {
+    public boolean fresh(String vantage, String node, long now) {
         return of(book.at(nanos(now)), vantage, node).fresh();
     }
 
-    Duration age(String vantage, String node, long now) {
+    public Duration age(String vantage, String node, long now) {
         return of(book.at(nanos(now)), vantage, node).age();
     }
 
@@ -47,16 +50,16 @@ final class TwoClocks {
      * Returns an assertion of an age that allows it to be up to 3 ms lower, because of the
      * allowance for clock drift.
      */
-    static Consumer<Duration> about(long millis) {
+    public static Consumer<Duration> about(long millis) {
         return age ->
                 assertThat(age).isBetween(Duration.ofMillis(millis - 3), Duration.ofMillis(millis));
     }
 
-    static AgedObservation of(Evidence evidence, String vantage, String node) {
+    public static AgedObservation of(Evidence evidence, String vantage, String node) {
         return Objects.requireNonNull(evidence.of(node).get(vantage));
     }
 
-    static NodeObserved seen(String vantage, String node, long at) {
+    public static NodeObserved seen(String vantage, String node, long at) {
         return new NodeObserved(
                 "orders",
                 vantage,
@@ -72,7 +75,7 @@ final class TwoClocks {
                 null);
     }
 
-    static long nanos(long millis) {
+    public static long nanos(long millis) {
         return START + millis * 1_000_000L;
     }
 }

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.Versioned;

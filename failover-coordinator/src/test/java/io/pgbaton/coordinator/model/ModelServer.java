@@ -3,7 +3,7 @@ package io.pgbaton.coordinator.model;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.ServerFactsQuery;
-import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.site.Baton;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

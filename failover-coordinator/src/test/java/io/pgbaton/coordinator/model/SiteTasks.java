@@ -2,18 +2,18 @@ package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.site.SiteRecord;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.coordinator.domain.Baton;
+import io.pgbaton.coordinator.domain.site.Baton;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.journal.SiteStore;
-import io.pgbaton.coordinator.recovery.Handover;
-import io.pgbaton.coordinator.recovery.PoolPauses;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.SiteTaking;
 import io.pgbaton.coordinator.recovery.SqlFence;
-import io.pgbaton.coordinator.recovery.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.Handover;
+import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
+import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import java.util.List;
 import java.util.Objects;
 

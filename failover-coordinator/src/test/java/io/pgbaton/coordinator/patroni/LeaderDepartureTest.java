@@ -6,8 +6,8 @@ import static io.pgbaton.coordinator.patroni.PatroniKeys.seen;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

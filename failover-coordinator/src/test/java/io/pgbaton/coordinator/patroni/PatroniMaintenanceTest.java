@@ -3,13 +3,13 @@ package io.pgbaton.coordinator.patroni;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.coordinator.alerts.MisroutedPoolAlert;
 import io.pgbaton.coordinator.context.Alert;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;

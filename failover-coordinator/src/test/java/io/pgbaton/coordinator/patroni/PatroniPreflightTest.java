@@ -6,11 +6,11 @@ import static io.pgbaton.coordinator.patroni.PatroniKeys.seen;
 import static io.pgbaton.coordinator.patroni.PatroniKeys.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

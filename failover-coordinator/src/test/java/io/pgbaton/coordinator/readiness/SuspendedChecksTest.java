@@ -3,8 +3,8 @@ package io.pgbaton.coordinator.readiness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Promise;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.recovery.RecordingDialer.Statement;
+import io.pgbaton.coordinator.recovery.switchover.SwitchoverFixture;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;

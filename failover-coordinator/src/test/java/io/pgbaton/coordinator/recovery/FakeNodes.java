@@ -62,8 +62,8 @@ public final class FakeNodes implements NodeDialer {
 
         public volatile boolean standby = true;
         volatile int timeline = 1;
-        volatile String received = "0/3000000";
-        volatile String replayed = "0/3000000";
+        public volatile String received = "0/3000000";
+        public volatile String replayed = "0/3000000";
 
         /** The LSN at which the node left timeline 1, if it is on another timeline. */
         volatile String leftAt = "0/3000000";

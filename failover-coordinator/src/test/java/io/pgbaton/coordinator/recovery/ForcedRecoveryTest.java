@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.events.RecoveryAborted;

@@ -16,36 +16,36 @@ import org.jspecify.annotations.Nullable;
  * Adds r1 to {@link FakeNodes} as a running primary that responds to the statements of a
  * standstill. Each way in which it can miss a deadline has a flag.
  */
-final class LivingPrimary implements NodeDialer {
+public final class LivingPrimary implements NodeDialer {
 
     static final String NAME = "r1";
 
     private final FakeNodes nodes;
-    final FakeNodes.Node node;
+    public final FakeNodes.Node node;
 
-    volatile boolean answers = true;
-    volatile boolean walsendersFenced = true;
-    volatile boolean candidateFlushes = true;
-    volatile boolean transactionEnds = true;
-    volatile boolean transactionBeginsMeanwhile;
-    volatile boolean clientsEnd = true;
-    volatile boolean markerAcknowledged = true;
+    public volatile boolean answers = true;
+    public volatile boolean walsendersFenced = true;
+    public volatile boolean candidateFlushes = true;
+    public volatile boolean transactionEnds = true;
+    public volatile boolean transactionBeginsMeanwhile;
+    public volatile boolean clientsEnd = true;
+    public volatile boolean markerAcknowledged = true;
 
     /**
      * The WAL end position that is reported from the second read on, or null if it does not change.
      */
-    volatile @Nullable String writesOnTo;
+    public volatile @Nullable String writesOnTo;
 
     /** Whether pg_promote has any effect on a standby. */
-    volatile boolean standbysPromote = true;
+    public volatile boolean standbysPromote = true;
 
-    LivingPrimary(FakeNodes nodes) {
+    public LivingPrimary(FakeNodes nodes) {
         this.nodes = nodes;
         this.node = nodes.add(NAME);
         node.standby = false;
     }
 
-    boolean fenced() {
+    public boolean fenced() {
         return fencedNames() && readOnly();
     }
 
@@ -53,7 +53,7 @@ final class LivingPrimary implements NodeDialer {
         return node.files.getOrDefault("synchronous_standby_names", "").contains("pgbaton_fenced");
     }
 
-    boolean readOnly() {
+    public boolean readOnly() {
         return "on".equals(node.files.get("default_transaction_read_only"));
     }
 

@@ -26,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class RecoveryFixture {
 
-    static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+    public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     private static final Timing BRISK =
             new Timing(
@@ -39,12 +39,12 @@ public final class RecoveryFixture {
                     Duration.ofMillis(300));
 
     /** The timeouts of the contexts that are created from now on. */
-    Timing timing = BRISK;
+    public Timing timing = BRISK;
 
     public final FakeNodes nodes = new FakeNodes();
     public final FakeNodes.Node r2 = nodes.add("r2");
     public final FakeNodes.Node r3 = nodes.add("r3");
-    final List<Event> told = new CopyOnWriteArrayList<>();
+    public final List<Event> told = new CopyOnWriteArrayList<>();
     public final MemoryStore store = new MemoryStore();
     public final QuorumRule rule =
             new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
@@ -57,7 +57,7 @@ public final class RecoveryFixture {
     }
 
     /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
-    RecoveryFixture(String more) {
+    public RecoveryFixture(String more) {
         spec = ClusterFiles.orders("r%d", "r%d.invalid", more);
         book = elected(store);
         context = context(nodes);
@@ -67,7 +67,7 @@ public final class RecoveryFixture {
     /**
      * Elects a new decider, which replaces the previous one, and returns its {@link JournalStore}.
      */
-    static JournalStore elected(MemoryStore store) {
+    public static JournalStore elected(MemoryStore store) {
         store.delete(Key.decider("orders"));
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
         JournalStore book =

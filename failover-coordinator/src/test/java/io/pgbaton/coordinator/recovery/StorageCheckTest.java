@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.pgbaton.coordinator.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.events.Envelope;

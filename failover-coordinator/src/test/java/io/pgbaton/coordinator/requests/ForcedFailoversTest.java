@@ -2,11 +2,11 @@ package io.pgbaton.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest.State;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest.State;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.Veto;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest.State;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;

@@ -3,14 +3,14 @@ package io.pgbaton.coordinator.requests;
 import static io.pgbaton.coordinator.decider.WritelessPrimary.FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
-import io.pgbaton.cluster.domain.SwitchoverRequest.State;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
-import io.pgbaton.coordinator.recovery.PoolPauses;
+import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

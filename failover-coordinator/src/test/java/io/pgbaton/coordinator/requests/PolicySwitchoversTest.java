@@ -5,11 +5,11 @@ import static io.pgbaton.coordinator.decider.WritelessPrimary.SILENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.FleetLedger;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.decider.WritelessPrimary;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import org.junit.jupiter.api.Test;
 
 /**

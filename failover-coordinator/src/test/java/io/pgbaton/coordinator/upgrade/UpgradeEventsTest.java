@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
 import io.pgbaton.events.UpgradeAdvanced;
 import java.time.Instant;
 import java.util.Optional;

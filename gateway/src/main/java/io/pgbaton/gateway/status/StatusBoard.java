@@ -1,8 +1,8 @@
 package io.pgbaton.gateway.status;
 
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Member;

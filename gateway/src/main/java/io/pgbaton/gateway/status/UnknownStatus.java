@@ -1,8 +1,8 @@
 package io.pgbaton.gateway.status;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.operations.status.ClusterStatus;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.ReceiverSpecReader;

@@ -1,7 +1,7 @@
 package io.pgbaton.gateway.webhook;
 
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.Severity;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.LeaderGuard;

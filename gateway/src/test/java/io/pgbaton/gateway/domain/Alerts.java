@@ -1,6 +1,6 @@
 package io.pgbaton.gateway.domain;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static io.pgbaton.gateway.domain.Alerts.NOON;
 import static io.pgbaton.gateway.domain.Alerts.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.pgbaton.gateway.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.AlertKind;
 import io.pgbaton.cluster.domain.VerdictKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;

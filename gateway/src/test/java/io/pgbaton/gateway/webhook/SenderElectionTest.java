@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.util.RawValue;
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;

@@ -1,7 +1,7 @@
 package io.pgbaton.lab.cluster;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Await;

@@ -1,7 +1,7 @@
 package io.pgbaton.lab.command;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;

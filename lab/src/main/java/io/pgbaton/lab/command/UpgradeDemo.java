@@ -1,6 +1,6 @@
 package io.pgbaton.lab.command;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;

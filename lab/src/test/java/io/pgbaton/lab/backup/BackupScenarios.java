@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.FiringAlert;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;

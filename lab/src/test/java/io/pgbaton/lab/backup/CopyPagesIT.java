@@ -2,8 +2,8 @@ package io.pgbaton.lab.backup;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.pgbaton.backup.CopyVerifier;
-import io.pgbaton.backup.Restored;
+import io.pgbaton.backup.restore.CopyVerifier;
+import io.pgbaton.backup.restore.Restored;
 import io.pgbaton.lab.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;

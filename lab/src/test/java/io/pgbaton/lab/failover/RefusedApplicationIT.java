@@ -2,7 +2,7 @@ package io.pgbaton.lab.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabClusterFile;

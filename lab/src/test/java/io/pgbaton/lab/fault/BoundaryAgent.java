@@ -1,7 +1,7 @@
 package io.pgbaton.lab.fault;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.cluster.LabClusterFile;

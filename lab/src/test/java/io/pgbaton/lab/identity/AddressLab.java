@@ -3,8 +3,8 @@ package io.pgbaton.lab.identity;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.NodeIdentity;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.StoredSpec;
 import io.pgbaton.lab.AdoptedLab;

@@ -2,8 +2,8 @@ package io.pgbaton.lab.patroni;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.spec.ClusterSpec.Engine;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.ClusterInspector;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
 import io.pgbaton.cluster.domain.RecoveryPhase;
-import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.AdoptedLab;
 import io.pgbaton.lab.HostState;

@@ -36,7 +36,7 @@ public final class BackupChains {
      * Returns the backup and all that it depends on, back to the full backup, or an empty list if
      * one of them is missing.
      */
-    List<TakenBackup> chainOf(TakenBackup backup) {
+    public List<TakenBackup> chainOf(TakenBackup backup) {
         List<TakenBackup> chain = new ArrayList<>(List.of(backup));
         for (String base = backup.base(); base != null; base = chain.getLast().base()) {
             TakenBackup next = backups.get(base);

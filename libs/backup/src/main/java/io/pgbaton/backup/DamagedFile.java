@@ -1,11 +1,11 @@
 package io.pgbaton.backup;
 
 /** Thrown when a file exists in the repository but cannot be unpacked. */
-final class DamagedFile extends BackupException {
+public final class DamagedFile extends BackupException {
 
     private static final long serialVersionUID = 1L;
 
-    DamagedFile(String file) {
+    public DamagedFile(String file) {
         super("WAL segment " + file + " is damaged in the repository");
     }
 }

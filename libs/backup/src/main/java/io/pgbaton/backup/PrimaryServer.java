@@ -61,7 +61,7 @@ public record PrimaryServer(
     }
 
     /** Returns the control role's login for queries that do not take the node's lock. */
-    static Login login(ClusterSpec spec) {
+    public static Login login(ClusterSpec spec) {
         ClusterSpec.Role control = spec.credentials().control();
         return Login.readOnly(control, ControlSession.DATABASE);
     }

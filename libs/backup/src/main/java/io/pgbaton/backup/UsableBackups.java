@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the backups that a restore can start from. */
-final class UsableBackups {
+public final class UsableBackups {
 
     private UsableBackups() {}
 
@@ -19,7 +19,7 @@ final class UsableBackups {
      * @param until the recovery target time, or null for the end of the archived WAL
      * @throws NoBackup if there is none; the message gives the earliest possible target
      */
-    static List<TakenBackup> before(List<TakenBackup> backups, @Nullable Instant until) {
+    public static List<TakenBackup> before(List<TakenBackup> backups, @Nullable Instant until) {
         BackupChains chains = new BackupChains(backups);
         List<TakenBackup> newestFirst =
                 backups.stream()

@@ -1,6 +1,6 @@
 package io.pgbaton.measure;
 
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.pgbaton.measure;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
-import io.pgbaton.cluster.domain.SwitchoverRequest.State;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest.State;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;

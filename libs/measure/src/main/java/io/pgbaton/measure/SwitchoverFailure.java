@@ -1,7 +1,7 @@
 package io.pgbaton.measure;
 
-import io.pgbaton.cluster.domain.SwitchoverReport;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -1,11 +1,11 @@
 package io.pgbaton.node;
 
-import io.pgbaton.backup.RestoreMarkerFile;
+import io.pgbaton.backup.host.RestoreMarkerFile;
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.SlotNames;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package io.pgbaton.node;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.time.Wait;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

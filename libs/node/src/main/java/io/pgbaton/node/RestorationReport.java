@@ -1,9 +1,9 @@
 package io.pgbaton.node;
 
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RestoreProgress.Step;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RestoreProgress.Step;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

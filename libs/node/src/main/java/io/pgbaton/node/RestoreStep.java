@@ -2,10 +2,10 @@ package io.pgbaton.node;
 
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RoleSecrets;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RoleSecrets;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;

@@ -1,14 +1,14 @@
 package io.pgbaton.node;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.BackupTool;
-import io.pgbaton.backup.InsufficientSpace;
-import io.pgbaton.backup.Restore;
-import io.pgbaton.backup.Restored;
-import io.pgbaton.backup.RestoredRoleUpdater;
+import io.pgbaton.backup.restore.InsufficientSpace;
+import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.Restored;
+import io.pgbaton.backup.restore.RestoredRoleUpdater;
+import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Restoration;
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;

@@ -3,7 +3,7 @@ package io.pgbaton.node;
 import io.pgbaton.cluster.domain.Fork;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.SiteRecord;
+import io.pgbaton.cluster.domain.site.SiteRecord;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.rejoin.Preparation;
 import io.pgbaton.operations.rejoin.SitePreparation;

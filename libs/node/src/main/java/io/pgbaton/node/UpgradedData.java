@@ -1,10 +1,10 @@
 package io.pgbaton.node;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.StandbyNames;
-import io.pgbaton.cluster.domain.UpgradeProgress;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.cluster.time.Wait;

@@ -2,8 +2,8 @@ package io.pgbaton.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.UpgradeProgress.Step;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress.Step;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.Samples;

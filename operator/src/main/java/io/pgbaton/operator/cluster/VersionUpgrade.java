@@ -1,7 +1,7 @@
 package io.pgbaton.operator.cluster;
 
-import io.pgbaton.cluster.domain.MajorUpgrade;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.DeclaredFile;

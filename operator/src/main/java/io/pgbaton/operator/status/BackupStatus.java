@@ -1,8 +1,8 @@
 package io.pgbaton.operator.status;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

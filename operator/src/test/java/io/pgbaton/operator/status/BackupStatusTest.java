@@ -2,8 +2,8 @@ package io.pgbaton.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.BackupRun;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.domain.StandbyNames;
-import io.pgbaton.coordinator.domain.AgedObservation;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.cluster.domain.AlertKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import java.time.Duration;
 
 /**

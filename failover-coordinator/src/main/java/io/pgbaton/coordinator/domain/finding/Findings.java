@@ -2,10 +2,10 @@ package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Evidence;
-import io.pgbaton.coordinator.domain.Judgement;
-import io.pgbaton.coordinator.domain.Verdict;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReplicationLogins;

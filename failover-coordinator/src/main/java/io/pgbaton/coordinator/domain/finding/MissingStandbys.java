@@ -2,8 +2,8 @@ package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
-import io.pgbaton.coordinator.domain.AgedObservation;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeState;

@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.coordinator.domain.AgedObservation;
-import io.pgbaton.coordinator.domain.Evidence;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;

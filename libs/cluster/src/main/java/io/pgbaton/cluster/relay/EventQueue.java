@@ -1,7 +1,7 @@
 package io.pgbaton.cluster.relay;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.pgbaton.cluster.domain.AlertKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;

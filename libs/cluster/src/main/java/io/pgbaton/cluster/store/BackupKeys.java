@@ -1,7 +1,7 @@
 package io.pgbaton.cluster.store;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import java.time.Instant;
 
 /** The etcd keys for backups and restore drills. Each key belongs to one cluster. */

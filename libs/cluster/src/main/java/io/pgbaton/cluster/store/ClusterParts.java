@@ -1,17 +1,17 @@
 package io.pgbaton.cluster.store;
 
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
 import io.pgbaton.cluster.domain.Suspicion;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.UnknownEngine;
 import java.util.HashMap;

@@ -2,6 +2,9 @@ package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.site.SiteReport;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
 import io.pgbaton.cluster.store.Json;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,12 @@ package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;

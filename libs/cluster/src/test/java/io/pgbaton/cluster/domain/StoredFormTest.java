@@ -2,6 +2,8 @@ package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.Json;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.audit;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;

@@ -1,13 +1,13 @@
 package io.pgbaton.operations.audit;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.audit;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.audit;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.migration;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.Key;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.pgbaton.operations.mirror;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.AppliedPool;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.pgbaton.operations.rejoin;
 
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RestoreProgress.Step;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RestoreProgress.Step;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.pgbaton.operations.requests;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.DeclaredBackup;
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.backup.tool.DeclaredBackup;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.operations.audit.OperationRecord;

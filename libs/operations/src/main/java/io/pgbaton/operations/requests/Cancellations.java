@@ -1,11 +1,11 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.operations.audit.OperationRecord;
 import io.pgbaton.operations.audit.OperationType;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;

@@ -1,8 +1,8 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.FailoverReport;
-import io.pgbaton.cluster.domain.ForcedFailoverRequest;
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.FailoverReport;
+import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.operations.audit.OperationRecord;
 import io.pgbaton.operations.audit.OperationResult;

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.Quantity;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.RestartRequest;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.audit.OperationProgress;
 import io.pgbaton.operations.audit.OperationRecord;

@@ -1,6 +1,6 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.cluster.store.Change;
 import io.pgbaton.cluster.store.Key;

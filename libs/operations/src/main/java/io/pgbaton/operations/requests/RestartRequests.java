@@ -1,6 +1,6 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.operations.audit.OperationRecord;
 import io.pgbaton.operations.audit.OperationType;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.requests;
 
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.OperatorRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.store.ClusterSnapshot;
 import io.pgbaton.cluster.store.Key;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.pgbaton.operations.requests;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.SiteActivationRequest;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.cluster.store.Change;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.requests;
 
-import io.pgbaton.cluster.domain.OperatorRequest;
-import io.pgbaton.cluster.domain.SwitchoverRequest;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.operations.audit.OperationRecord;
 import io.pgbaton.operations.audit.OperationType;

@@ -2,8 +2,8 @@ package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.Hold;
-import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.cluster.store.Store;

@@ -1,14 +1,14 @@
 package io.pgbaton.operations.status;
 
-import io.pgbaton.cluster.domain.AlertKind;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.Severity;
-import io.pgbaton.cluster.domain.SiteReport;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.VerdictKind;
+import io.pgbaton.cluster.domain.alert.AlertKind;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.operations.eventtext.EventSummary;

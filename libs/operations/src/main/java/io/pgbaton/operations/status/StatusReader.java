@@ -2,14 +2,14 @@ package io.pgbaton.operations.status;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.OperatorRequest;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.request.OperatorRequest;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.InvalidSpec;
 import io.pgbaton.cluster.spec.UnknownEngine;

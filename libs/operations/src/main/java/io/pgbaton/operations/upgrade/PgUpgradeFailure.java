@@ -1,6 +1,6 @@
 package io.pgbaton.operations.upgrade;
 
-import io.pgbaton.backup.Program;
+import io.pgbaton.backup.host.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.pgbaton.operations.upgrade;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.CopyServer;
-import io.pgbaton.backup.Program;
-import io.pgbaton.backup.Program.Limit;
-import io.pgbaton.backup.ServerPrograms;
+import io.pgbaton.backup.host.Program;
+import io.pgbaton.backup.host.Program.Limit;
+import io.pgbaton.backup.host.ServerPrograms;
+import io.pgbaton.backup.restore.CopyServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.pgbaton.operations.upgrade;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;

@@ -1,11 +1,11 @@
 package io.pgbaton.operations.upgrade;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.CopyOwner;
-import io.pgbaton.backup.CopyServer;
-import io.pgbaton.backup.Program;
-import io.pgbaton.backup.Program.Limit;
-import io.pgbaton.backup.ServerPrograms;
+import io.pgbaton.backup.host.CopyOwner;
+import io.pgbaton.backup.host.Program;
+import io.pgbaton.backup.host.Program.Limit;
+import io.pgbaton.backup.host.ServerPrograms;
+import io.pgbaton.backup.restore.CopyServer;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.connect.node.Sql;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.pgbaton.operations.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Member;

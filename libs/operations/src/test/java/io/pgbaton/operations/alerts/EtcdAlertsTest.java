@@ -2,7 +2,7 @@ package io.pgbaton.operations.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.cluster.domain.FiringAlert;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.store.StoreMember;
 import java.time.Instant;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
-import io.pgbaton.cluster.domain.Restoration;
-import io.pgbaton.cluster.domain.Restoration.State;
-import io.pgbaton.cluster.domain.RestoreProgress;
-import io.pgbaton.cluster.domain.RestoreProgress.Step;
+import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.Restoration.State;
+import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RestoreProgress.Step;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.FleetLedger;
 import io.pgbaton.cluster.domain.Journal;
-import io.pgbaton.cluster.domain.RestartRequest;
+import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.store.AppliedPool;
 import io.pgbaton.cluster.store.Key;

@@ -3,9 +3,9 @@ package io.pgbaton.operations.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pgbaton.cluster.domain.BackupRun;
-import io.pgbaton.cluster.domain.BackupRun.State;
-import io.pgbaton.cluster.domain.RunKind;
+import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.request.BackupRun.State;
+import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.cluster.store.BackupKeys;

@@ -3,12 +3,12 @@ package io.pgbaton.operations.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FiringAlert;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.QuorumRule;
-import io.pgbaton.cluster.domain.Severity;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.FiringAlert;
+import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.store.CurrentVerdict;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Member;

@@ -3,8 +3,8 @@ package io.pgbaton.operations.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Lsn;
-import io.pgbaton.cluster.domain.MajorUpgrade;
-import io.pgbaton.cluster.domain.MajorUpgrade.State;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.connect.node.FakeSession;

@@ -2,7 +2,7 @@ package io.pgbaton.operations.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.backup.Program;
+import io.pgbaton.backup.host.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

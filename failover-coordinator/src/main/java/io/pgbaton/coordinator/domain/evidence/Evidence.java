@@ -1,0 +1,116 @@
+package io.pgbaton.coordinator.domain.evidence;
+
+import io.pgbaton.events.NodeState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A snapshot of every vantage's latest observation of every node.
+ *
+ * @param byNode the latest observations, by node and then by vantage
+ */
+public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
+
+    /** Returns each vantage's latest observation of a node. */
+    public Map<String, AgedObservation> of(String node) {
+        return byNode.getOrDefault(node, Map.of());
+    }
+
+    /**
+     * Returns this evidence without the observations of a node that are older than the given age.
+     */
+    public Evidence since(String node, Duration ago) {
+        Map<String, AgedObservation> newer = new HashMap<>(of(node));
+        newer.values().removeIf(sighting -> sighting.age().compareTo(ago) > 0);
+        return with(node, newer);
+    }
+
+    /**
+     * Returns this evidence without a node's failed probes from before it was known to be serving,
+     * which was {@code ago} before now.
+     */
+    public Evidence servedSince(String node, Duration ago) {
+        Map<String, AgedObservation> left = new HashMap<>();
+        of(node).forEach(
+                        (vantage, sighting) ->
+                                sighting.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
+        return with(node, left);
+    }
+
+    /** Returns this evidence without the observations of the given nodes. */
+    public Evidence without(Collection<String> nodes) {
+        Map<String, Map<String, AgedObservation>> others = new HashMap<>(byNode);
+        others.keySet().removeAll(nodes);
+        return new Evidence(others);
+    }
+
+    private Evidence with(String node, Map<String, AgedObservation> sightings) {
+        Map<String, Map<String, AgedObservation>> all = new HashMap<>(byNode);
+        all.put(node, sightings);
+        return new Evidence(all);
+    }
+
+    /**
+     * Returns the latest state that a node reported to any vantage, or empty if no report is fresh.
+     */
+    public Optional<NodeState> state(String node) {
+        return answer(node).map(s -> Objects.requireNonNull(s.seen().state()));
+    }
+
+    /**
+     * Returns a node's fresh answer to the probe that was sent last. A late answer may arrive after
+     * it.
+     */
+    public Optional<AgedObservation> answer(String node) {
+        return of(node).values().stream()
+                .filter(s -> s.fresh() && s.answered())
+                .min(
+                        Comparator.comparingDouble(
+                                s -> s.age().toNanos() / 1e6 + s.seen().latencyMillis()));
+    }
+
+    /**
+     * Returns a standby's flush lag in bytes as reported by the primary, or empty if the primary
+     * does not list the standby as streaming.
+     */
+    public Optional<Long> lag(String primary, String standby) {
+        return state(primary).stream()
+                .flatMap(state -> state.senders().stream())
+                .filter(s -> s.name().equals(standby) && s.state().equals("streaming"))
+                .map(NodeState.Sender::lagBytes)
+                .findFirst();
+    }
+
+    /**
+     * Returns the latency of the slowest node, as the median of its fresh answers; zero without
+     * any.
+     */
+    public Duration slowestLatency() {
+        double slowest = 0;
+        for (Map<String, AgedObservation> sightings : byNode.values()) {
+            double[] millis =
+                    sightings.values().stream()
+                            .filter(s -> s.fresh() && s.answered())
+                            .mapToDouble(s -> s.seen().latencyMillis())
+                            .sorted()
+                            .toArray();
+            if (millis.length > 0) {
+                slowest = Math.max(slowest, millis[millis.length / 2]);
+            }
+        }
+        return Duration.ofMillis(Math.round(slowest));
+    }
+
+    /**
+     * Returns whether a standby is known to have paused replay because one of its limits is lower
+     * than its primary's.
+     */
+    public boolean hasTooLowLimit(String node) {
+        return state(node).filter(state -> Boolean.TRUE.equals(state.limitTooLow())).isPresent();
+    }
+}

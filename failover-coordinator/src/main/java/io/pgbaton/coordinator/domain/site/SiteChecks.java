@@ -1,0 +1,342 @@
+package io.pgbaton.coordinator.domain.site;
+
+import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.domain.site.SiteNote;
+import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Sites;
+import io.pgbaton.coordinator.domain.evidence.PoolReachability;
+import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
+import io.pgbaton.operations.readiness.Readiness;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pre-flight checks for making the other site the active one. They run before any change, and
+ * have no side effects.
+ *
+ * @param hold the active hold at this site, or null
+ * @param pools the monitors' recent observations of this site's pools, by name
+ */
+public record SiteChecks(
+        SiteSnapshot sight,
+        Topology topology,
+        @Nullable Hold hold,
+        Map<String, PoolReachability> pools) {
+    /**
+     * The maximum replication lag in bytes. Clients wait while the remaining WAL is sent and
+     * replayed.
+     */
+    private static final long MOST_BEHIND = 16L << 20;
+
+    /** The checks that only an operator can make pass. */
+    private static final Set<String> LASTING = Set.of("hold", "files", "restart");
+
+    public SiteChecks {
+        pools = Map.copyOf(pools);
+    }
+
+    /**
+     * Runs the checks at the active site, which is asked to hand over.
+     *
+     * @param restart why pgbaton cannot restart a node, or empty if it can
+     */
+    public List<Check> forActiveSite(
+            SiteNote.Request request, Judgement judgement, Optional<String> restart) {
+        List<Check> checks = new ArrayList<>();
+        checks.add(
+                new Check(
+                        "primary",
+                        judgement.verdict() instanceof Verdict.Healthy,
+                        "%s is %s: %s"
+                                .formatted(
+                                        topology.primary(),
+                                        judgement.verdict().label(),
+                                        judgement.reason())));
+        checks.add(checkHold());
+        if (topology.pending() != null) {
+            checks.add(new Check("rule", false, "is being changed; try again"));
+        }
+        if (!request.nodes().equals(declaredNodes(sight.spec()))) {
+            checks.add(
+                    new Check(
+                            "files",
+                            false,
+                            "the sites have different nodes in their cluster files; apply the same file at both sites"));
+        }
+        checks.add(
+                new Check(
+                        "restart",
+                        restart.isEmpty(),
+                        restart.map(why -> why + ", and the old primary has to be stopped")
+                                .orElse(
+                                        topology.primary()
+                                                + " will be stopped by restart.command, and become a standby")));
+        List<String> unheard =
+                sight.spec().remoteNodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> sight.of(node).isEmpty())
+                        .toList();
+        if (!unheard.isEmpty()) {
+            checks.add(
+                    new Check(
+                            "rollback",
+                            false,
+                            "site %s gets no response from %s, so it could not stay active if the switchover failed"
+                                    .formatted(sight.sites().here(), String.join(", ", unheard))));
+        }
+        sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
+        return checks;
+    }
+
+    /**
+     * Runs the checks at the standby site, which asks to become active.
+     *
+     * @param parts the findings about pgbaton's own components at that site
+     */
+    public List<Check> forStandbySite(Readiness readiness, List<Finding> parts) {
+        List<Check> checks = new ArrayList<>();
+        checks.add(checkHold());
+        Optional<SiteNodeState> primary =
+                sight.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
+        if (primary.isEmpty()) {
+            checks.add(
+                    new Check(
+                            "link",
+                            false,
+                            "%s is unreachable or does not accept writes; if site %s is lost, run pgbaton site take --force --reason TEXT"
+                                    .formatted(topology.primary(), sight.sites().other())));
+            return checks;
+        }
+        for (ClusterSpec.Node node : sight.spec().nodes()) {
+            Optional<String> against =
+                    objection(node, primary.get())
+                            .or(
+                                    () ->
+                                            node.promotable()
+                                                    ? readiness.promotionBlockers(node.name())
+                                                    : Optional.empty());
+            checks.add(
+                    new Check(
+                            "standby",
+                            against.isEmpty(),
+                            node.name()
+                                    + " "
+                                    + against.orElse("streams from " + topology.primary())));
+        }
+        for (Finding finding : parts) {
+            // Without enough monitors, the site would become active but could never fail over.
+            checks.add(
+                    new Check(
+                            "services",
+                            !(finding.critical() && finding.kind() == Finding.Kind.MONITOR_MISSING),
+                            finding.text()));
+        }
+        if (!readiness.messages().isEmpty()) {
+            checks.add(new Check("to fix", true, String.join("; ", readiness.messages())));
+        }
+        readiness
+                .unknown()
+                .forEach(
+                        (node, what) ->
+                                checks.add(
+                                        new Check(
+                                                SwitchoverReport.UNKNOWN,
+                                                true,
+                                                node + ": " + what)));
+        sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
+        return checks;
+    }
+
+    /** Returns whether some checks have failed, all of which may pass without anyone's help. */
+    public static boolean mayPassSoon(List<Check> checks) {
+        List<String> failed =
+                checks.stream().filter(check -> !check.passed()).map(Check::name).toList();
+        return !failed.isEmpty() && failed.stream().noneMatch(LASTING::contains);
+    }
+
+    private Optional<String> objection(ClusterSpec.Node node, SiteNodeState primary) {
+        SiteNodeState look = sight.of(node.name()).orElse(null);
+        if (look == null) {
+            return Optional.of(
+                    "does not respond; start it, or remove it from the cluster file at both sites");
+        }
+        if (!look.follows(topology.epoch(), node.name())) {
+            return Optional.of("does not stream from " + topology.primary());
+        }
+        if (!node.promotable()) {
+            return Optional.empty();
+        }
+        if (look.delayed()) {
+            return Optional.of("applies WAL with a delay, or its replay is paused");
+        }
+        if (!look.collations().equals(primary.collations())) {
+            return Optional.of(
+                    "has different collation library versions (%s) than %s (%s), which can corrupt indexes"
+                            .formatted(
+                                    look.collations(), topology.primary(), primary.collations()));
+        }
+        long behind = primary.replayed().bytes() - look.replayed().bytes();
+        return behind > MOST_BEHIND
+                ? Optional.of(
+                        "is " + (behind >> 20) + " MB behind; try again once it has caught up")
+                : Optional.empty();
+    }
+
+    /** Runs the checks for a forced takeover, which does not wait for the other site. */
+    public List<Check> forForcedTakeover(SiteActivationRequest.Force force) {
+        boolean servedLast = !sight.spec().isRemote(topology.primary());
+        return List.of(
+                checkHold(),
+                otherSite(force),
+                servedLast ? ownNodes() : candidates(),
+                new Check(
+                        SiteActivationRequest.LOST,
+                        true,
+                        servedLast
+                                ? "any commits that site %s has acknowledged, if it was active in the meantime; they are saved at that site"
+                                        .formatted(sight.sites().other())
+                                : describeDataLoss()));
+    }
+
+    /**
+     * Describes the data loss of a forced failover to this site, as far as it can be determined
+     * here.
+     */
+    private String describeDataLoss() {
+        return sight.candidates().keySet().stream()
+                .flatMap(node -> sight.completeUntil(node, topology).stream())
+                .max(Comparator.naturalOrder())
+                .map(
+                        until ->
+                                "the commits that site %s acknowledged after %s; the amount can be determined only on its nodes"
+                                        .formatted(
+                                                sight.sites().other(),
+                                                until.truncatedTo(ChronoUnit.SECONDS)))
+                .orElse(
+                        "unknown, and possibly a lot of data: no node at this site has a heartbeat from site "
+                                + sight.sites().other());
+    }
+
+    private Check otherSite(SiteActivationRequest.Force force) {
+        String name = "site " + sight.sites().other();
+        List<String> writing =
+                sight.remoteNodes().entrySet().stream()
+                        .filter(node -> node.getValue().acceptsWrites())
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!writing.isEmpty()) {
+            return new Check(
+                    name,
+                    false,
+                    String.join(", ", writing)
+                            + " is running and accepts writes; omit --force, or stop it first");
+        }
+        String silent =
+                sight.spec().remoteNodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(
+                                node ->
+                                        sight.of(node).isEmpty()
+                                                && !sight.refusing().contains(node))
+                        .collect(Collectors.joining(", "));
+        if (silent.isEmpty()) {
+            return new Check(
+                    name,
+                    true,
+                    "none of its nodes accepts writes now; make sure that none does until this command has finished");
+        }
+        return new Check(
+                name,
+                force.fenced(),
+                "no response from "
+                        + silent
+                        + (force.fenced()
+                                ? "; --fenced confirms that they are powered off or isolated"
+                                : ", but only the link may be down; make sure that they are powered off or isolated from all clients, then add --fenced"));
+    }
+
+    private Check ownNodes() {
+        return new Check(
+                "nodes",
+                !sight.localNodes().isEmpty(),
+                sight.localNodes().isEmpty()
+                        ? "no node of this site responds; start them"
+                        : "this site continues with the data that it has");
+    }
+
+    private Check candidates() {
+        Set<String> there = sight.candidates().keySet();
+        int needed = sight.spec().durability().whenShort() == ClusterSpec.WhenShort.DEGRADE ? 1 : 2;
+        if (there.size() < needed) {
+            return new Check(
+                    "standbys",
+                    false,
+                    there.isEmpty()
+                            ? "no promotable standby of this site responds; start them"
+                            : "only %s responds, and commits would wait for a second standby; start one, or apply durability.whenShort: degrade"
+                                    .formatted(String.join(", ", there)));
+        }
+        String missing =
+                sight.spec().nodes().stream()
+                        .map(ClusterSpec.Node::name)
+                        .filter(node -> !there.contains(node))
+                        .collect(Collectors.joining(", "));
+        return new Check(
+                "standbys",
+                true,
+                "the standby with the most WAL among "
+                        + String.join(", ", there)
+                        + " will be promoted"
+                        + (missing.isEmpty()
+                                ? ""
+                                : "; not considered, although they may have more WAL: " + missing));
+    }
+
+    /**
+     * Checks the hold. An operator's hold must be released first; pgbaton's own holds block only
+     * automatic failovers.
+     */
+    private Check checkHold() {
+        boolean persons = hold != null && hold.kind() == Hold.Kind.OPERATOR;
+        return new Check(
+                "hold",
+                !persons,
+                "at site "
+                        + sight.sites().here()
+                        + ": "
+                        + (hold != null && persons
+                                ? hold.describe() + "; run pgbaton release at that site"
+                                : "none"));
+    }
+
+    /**
+     * Returns the list on which both sites must agree: every node and the site that it belongs to.
+     */
+    public static List<String> declaredNodes(ClusterSpec spec) {
+        Sites sites = Objects.requireNonNull(spec.sites());
+        return spec.allNodes().stream()
+                .map(
+                        node ->
+                                node.name()
+                                        + (spec.isRemote(node.name())
+                                                        == sites.here().equals(sites.first())
+                                                ? " at the second"
+                                                : " at the first"))
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package io.pgbaton.coordinator.domain.verdict;
+
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.events.HeartbeatOutcome;
+import io.pgbaton.events.NodeObserved;
+import io.pgbaton.events.NodeState;
+import io.pgbaton.events.ProbeOutcome;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognizes evidence without any sign of a failure. No primary can be convicted on such evidence,
+ * so it may be older than any other (docs/decisions/0145).
+ */
+public final class CalmEvidence {
+
+    public static final Duration VALIDITY = Duration.ofSeconds(4);
+
+    private CalmEvidence() {}
+
+    /** Returns the evidence with the longer validity, or empty if it is not calm. */
+    public static Optional<Evidence> of(Evidence evidence) {
+        Map<String, Map<String, AgedObservation>> byNode = new HashMap<>();
+        Set<String> primaries = new HashSet<>();
+        for (var node : evidence.byNode().entrySet()) {
+            Map<String, AgedObservation> byVantage = new HashMap<>();
+            for (var vantage : node.getValue().entrySet()) {
+                NodeObserved seen = vantage.getValue().seen();
+                AgedObservation longer =
+                        new AgedObservation(seen, vantage.getValue().age(), VALIDITY);
+                byVantage.put(vantage.getKey(), longer);
+                if (!longer.fresh()) {
+                    continue;
+                }
+                NodeState state = seen.state();
+                if (!longer.answered() || state == null) {
+                    return Optional.empty();
+                }
+                if (!state.inRecovery()) {
+                    primaries.add(node.getKey());
+                }
+                if (!(state.inRecovery() ? isStreaming(state) : isServing(seen))) {
+                    return Optional.empty();
+                }
+            }
+            byNode.put(node.getKey(), byVantage);
+        }
+        return primaries.size() == 1 ? Optional.of(new Evidence(byNode)) : Optional.empty();
+    }
+
+    private static boolean isStreaming(NodeState standby) {
+        NodeState.Receiver receiver = standby.receiver();
+        return receiver != null && VoterEvidence.hears(receiver);
+    }
+
+    private static boolean isServing(NodeObserved primary) {
+        NodeObserved.Heartbeat heartbeat = primary.heartbeat();
+        NodeObserved.Logins logins = primary.logins();
+        return (heartbeat == null || heartbeat.outcome() == HeartbeatOutcome.COMMITTED)
+                && (logins == null || logins.outcome() == ProbeOutcome.ANSWERED);
+    }
+}

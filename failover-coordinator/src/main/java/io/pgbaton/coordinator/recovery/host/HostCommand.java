@@ -1,0 +1,113 @@
+package io.pgbaton.coordinator.recovery.host;
+
+import io.pgbaton.cluster.spec.ClusterSpec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a command from the cluster file for one node, as a separate process without a shell. On
+ * timeout, the process and all its descendants are killed.
+ */
+public final class HostCommand {
+
+    private static final Result WITHDRAWN = new Result(End.WITHDRAWN, "was canceled");
+
+    private final List<String> words;
+    private final Duration timeout;
+    private volatile boolean withdrawn;
+    private volatile @Nullable Process process;
+
+    /** The ways in which a command can end. */
+    public enum End {
+        /** The command exited with status 0. */
+        DONE,
+        /** The command exited with a nonzero status. */
+        FAILED,
+        NOT_STARTED,
+        TIMED_OUT,
+        WITHDRAWN
+    }
+
+    /**
+     * The result of running a command.
+     *
+     * @param detail a description for logs and alerts
+     */
+    public record Result(End end, String detail) {
+
+        /** Returns why the command did not succeed, or empty if it did. */
+        public Optional<String> failureReason() {
+            return end == End.DONE ? Optional.empty() : Optional.of(detail);
+        }
+    }
+
+    /**
+     * Creates the command, replacing the placeholders for node and host in its arguments with this
+     * node's name and host.
+     */
+    public HostCommand(ClusterSpec.Command command, ClusterSpec.Node node) {
+        this.timeout = command.timeout();
+        this.words =
+                command.command().stream()
+                        .map(w -> w.replace("{host}", node.host()).replace("{node}", node.name()))
+                        .toList();
+    }
+
+    /** Runs the command, and waits until it exits or times out. */
+    public Result run() {
+        if (withdrawn) {
+            return WITHDRAWN;
+        }
+        Optional<String> objection = PermittedPrograms.objection(words.getFirst());
+        if (objection.isPresent()) {
+            return new Result(End.NOT_STARTED, objection.get());
+        }
+        try {
+            Process started = new ProcessBuilder(words).redirectErrorStream(true).start();
+            process = started;
+            LastOutputLine said = LastOutputLine.of(started.getInputStream());
+            started.getOutputStream().close();
+            if (withdrawn) {
+                kill(started);
+            }
+            if (!started.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                kill(started);
+                return new Result(End.TIMED_OUT, "timed out after " + timeout.toSeconds() + " s");
+            }
+            if (withdrawn) {
+                return WITHDRAWN;
+            }
+            int status = started.exitValue();
+            String detail = "exited with status " + status;
+            if (status == 0) {
+                return new Result(End.DONE, detail);
+            }
+            String why = said.awaitLastLine();
+            return new Result(End.FAILED, why.isEmpty() ? detail : detail + ": " + why);
+        } catch (IOException e) {
+            return new Result(End.NOT_STARTED, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            cancel();
+            return WITHDRAWN;
+        }
+    }
+
+    /** Kills the command if it is running, and otherwise prevents it from starting. */
+    void cancel() {
+        withdrawn = true;
+        Process running = process;
+        if (running != null) {
+            kill(running);
+        }
+    }
+
+    private static void kill(Process process) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

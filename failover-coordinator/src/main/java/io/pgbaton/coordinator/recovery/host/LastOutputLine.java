@@ -1,0 +1,61 @@
+package io.pgbaton.coordinator.recovery.host;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Captures the last line of a program's output. Keeps reading until all writers have closed the
+ * stream, because a process that the program leaves running, such as a server, would block on a
+ * full pipe.
+ */
+final class LastOutputLine {
+
+    private static final int MOST = 300;
+    private static final long PATIENCE_MILLIS = 500;
+
+    private final CountDownLatch over = new CountDownLatch(1);
+    private volatile String line = "";
+
+    private LastOutputLine() {}
+
+    /** Starts reading the output on a new thread. */
+    static LastOutputLine of(InputStream said) {
+        LastOutputLine words = new LastOutputLine();
+        Thread.ofVirtual().name("last-words").start(() -> words.read(said));
+        return words;
+    }
+
+    private void read(InputStream said) {
+        byte[] buffer = new byte[4096];
+        StringBuilder last = new StringBuilder();
+        try (said) {
+            for (int size = said.read(buffer); size >= 0; size = said.read(buffer)) {
+                last.append(new String(buffer, 0, size, StandardCharsets.UTF_8));
+                last.delete(0, Math.max(0, last.length() - 2 * MOST));
+                line = last(last.toString());
+            }
+        } catch (IOException e) {
+            // The program was killed. Keep the output that was read so far.
+        } finally {
+            over.countDown();
+        }
+    }
+
+    private static String last(String text) {
+        String line =
+                text.lines().filter(each -> !each.isBlank()).reduce("", (_, next) -> next).strip();
+        return line.replaceAll("\\p{Cntrl}", " ").substring(Math.max(0, line.length() - MOST));
+    }
+
+    /**
+     * Returns the last nonblank line, after waiting briefly for the end of the output. Called once
+     * the program has exited.
+     */
+    String awaitLastLine() throws InterruptedException {
+        boolean _ = over.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        return line;
+    }
+}

@@ -1,0 +1,5 @@
+/** The stored state of a major upgrade. */
+@NullMarked
+package io.pgbaton.cluster.domain.upgrade;
+
+import org.jspecify.annotations.NullMarked;
