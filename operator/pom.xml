@@ -11,11 +11,6 @@
   <artifactId>pgbaton-operator</artifactId>
   <description>Service: creates the Kubernetes objects of each BatonCluster resource, and reports its status</description>
 
-  <properties>
-    <!-- The operator runs only in an image that has a JVM, and is tested only as a jar. -->
-    <quarkus.native.enabled>false</quarkus.native.enabled>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.pgbaton</groupId>

@@ -1,4 +1,4 @@
-# Builds a release in target/dist: native executables, packages, images, and their checksums.
+# Builds a release in target/dist: native executables, packages, images, the Helm chart, and their checksums.
 # shellcheck shell=bash
 
 # dist [--jars] [--tag TAG]
@@ -6,6 +6,8 @@ dist() {
     local jars='' pgdg='' version
     # shellcheck source=built.sh
     . "$here/release/built.sh"
+    # The packages lack the operator, which runs only on Kubernetes.
+    local natives=("${services[@]}" operator)
     version=$(project_version)
     while (($#)); do
         case $1 in
@@ -50,8 +52,8 @@ native_sources() {
     local service file option
     say "dist: generating the inputs of the native build"
     ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
-        -pl "$(IFS=, && echo "${services[*]}")" -am package
-    for service in "${services[@]}"; do
+        -pl "$(IFS=, && echo "${natives[*]}")" -am package
+    for service in "${natives[@]}"; do
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
             [[ -s $file ]] || die "Quarkus did not write $file." "If Quarkus was upgraded, update native_sources in release/dist.sh."
         done
@@ -66,7 +68,7 @@ native_sources() {
 # to newer glibc symbols, and packages.sh rejects files that need a newer glibc than RHEL 9 has.
 native_executables() {
     local service sources executable
-    for service in "${services[@]}"; do
+    for service in "${natives[@]}"; do
         say "dist: building the native executable of $service"
         sources=$here/$service/target/native-sources
         # shellcheck disable=SC2016 # expands in the container
@@ -94,6 +96,8 @@ gather() {
     fi
     ln -t "$out" target/packages/*.{deb,rpm,tar.gz}
     ln target/images/pgbaton-images.tar "$out/pgbaton-images-$name.tar"
+    ensure_helm
+    ./pgbaton toolbox helm package k8s/chart --destination "$out" >/dev/null
     (cd "$out" && sha256sum -- pgbaton* >SHA256SUMS)
     mv "$out" target/dist
     say "dist: the release is in target/dist, with the services as $([[ -n $1 ]] && echo jars || echo native executables)"

@@ -1,4 +1,4 @@
-# Builds a release of pgbaton from a tag, and publishes its packages, images and archives. See docs/pipelines.md.
+# Builds a release of pgbaton from a tag, and publishes its packages, images, Helm chart and archives. See docs/pipelines.md.
 name: release
 
 on:
@@ -27,6 +27,12 @@ jobs:
       - run: sudo --set-home ./pgbaton dist --tag "$GITHUB_REF_NAME"
       # The lab runs the native executables, since they are newer than the jars.
       - run: sudo --set-home ./pgbaton demo --backup
+      - name: Start all six services from the images that will be published
+        run: |
+          docker load --input target/dist/pgbaton-images-*.tar
+          for name in pgbaton postgres; do
+            docker run --rm --network none --entrypoint bash "pgbaton/$name:${GITHUB_REF_NAME#v}" -c "$(<release/images/smoke-test)" - "$name"
+          done
       - uses: actions/upload-artifact@v4
         with: { name: dist, path: target/dist, if-no-files-found: error, compression-level: 1, retention-days: 7 }
 
@@ -53,6 +59,16 @@ jobs:
           for name in pgbaton postgres patroni pgpool pgbouncer etcd kafka; do
             skopeo copy "docker-archive:$archive:docker.io/pgbaton/$name:$version" "docker://ghcr.io/${GITHUB_REPOSITORY,,}/$name:$version"
           done
+      - name: Push the Helm chart, with the published images as its default
+        run: |
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          chart=$RUNNER_TEMP/chart
+          mkdir "$chart"
+          tar --extract --file "pgbaton-${GITHUB_REF_NAME#v}.tgz" --directory "$chart"
+          sed -i "s|^  prefix: pgbaton\$|  prefix: ghcr.io/${GITHUB_REPOSITORY,,}|" "$chart/pgbaton/values.yaml"
+          grep --quiet '^  prefix: ghcr.io/' "$chart/pgbaton/values.yaml"
+          helm package "$chart/pgbaton" --destination "$chart"
+          helm push "$chart"/pgbaton-*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY,,}/charts"
       # Last, so that a release exists only if its images do.
       - name: Publish the packages and archives
         run: |

@@ -79,7 +79,7 @@ should_have_a_checksum_of_each_file_of_a_release() {
     cd "$here/target/dist"
     sha256sum --check --strict SHA256SUMS
     diff <(cut -c67- SHA256SUMS | sort) <(find . -mindepth 1 ! -name SHA256SUMS -printf '%P\n' | sort)
-    for kind in 'pgbaton-services_*.deb' 'pgbaton-services-*.rpm' 'pgbaton-images-*.tar' 'pgbaton-command-*.tar.gz'; do
+    for kind in 'pgbaton-services_*.deb' 'pgbaton-services-*.rpm' 'pgbaton-images-*.tar' 'pgbaton-command-*.tar.gz' 'pgbaton-*.tgz'; do
         compgen -G "$kind" || { echo "no file matches $kind" && exit 1; }
     done
 }

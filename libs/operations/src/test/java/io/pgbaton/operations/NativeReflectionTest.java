@@ -16,6 +16,7 @@ import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.events.EventType;
 import io.pgbaton.operations.eventtext.EventPage;
+import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.MonitorClient;
@@ -61,6 +62,7 @@ class NativeReflectionTest {
         add(StartOverride.class, written);
         add(TakenBackup.class, written);
         add(EventPage.class, written);
+        add(PodReport.class, written);
         Arrays.stream(OperationRequest.class.getPermittedSubclasses())
                 .forEach(request -> add(request, written));
         Arrays.stream(SiteNote.class.getPermittedSubclasses()).forEach(note -> add(note, written));
