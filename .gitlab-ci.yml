@@ -1,4 +1,4 @@
-# Builds a release of pgbaton from a tag, and uploads its files to the project's package registry. See docs/pipelines.md.
+# Builds a release of pgbaton from a tag, and uploads its files to the project's package registry. See docs/install/pipelines.md.
 workflow:
   rules:
     - if: $CI_COMMIT_TAG =~ /^v[0-9.]+$/

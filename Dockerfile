@@ -1,4 +1,4 @@
-# pgbaton's images. The targets are pgbaton, postgres, patroni, pgpool, pgbouncer, etcd and kafka. See docs/images.md.
+# pgbaton's images. The targets are pgbaton, postgres, patroni, pgpool, pgbouncer, etcd and kafka. See docs/install/images.md.
 #
 #     ./mvnw -Dquick package
 #     docker build --target postgres --tag pgbaton/postgres .

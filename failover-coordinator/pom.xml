@@ -12,7 +12,7 @@
   <description>Service: detects a failed primary, and carries out failovers, switchovers and rejoins</description>
 
   <properties>
-    <!-- The model checker runs the recovery on virtual threads with its own scheduler (docs/model.md). -->
+    <!-- The model checker runs the recovery on virtual threads with its own scheduler (docs/design/model.md). -->
     <argLine>--add-opens=java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</argLine>
     <!-- The model checker runs for minutes and keeps millions of states; the JVM options for short tests would make it several times slower. -->
     <test.jvm.args>-Xmx8g -XX:+UseParallelGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.jvm.args>

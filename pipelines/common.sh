@@ -33,7 +33,7 @@ read_settings() {
         if [[ $line =~ ^(CLUSTER_FILE|OVERLAY|PATIENCE|MAX_GAP|MAX_FAILED|PGBATON_[A-Z_]+)= ]]; then
             export "$name=${line#*=}"
         elif [[ -n $line && $line != '#'* ]]; then
-            die "$settings: '$name' is not a known setting; write NAME=VALUE, with a name listed in pgbaton's docs/pipelines.md"
+            die "$settings: '$name' is not a known setting; write NAME=VALUE, with a name listed in pgbaton's docs/install/pipelines.md"
         fi
     done <"$settings"
     [[ ${CLUSTER_FILE:+1}${OVERLAY:+1} == 1 ]] || die "$settings: set either CLUSTER_FILE, for servers, or OVERLAY, for Kubernetes"

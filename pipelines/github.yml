@@ -1,4 +1,4 @@
-# Deploys a cluster from Git with GitHub Actions. Copy this file to .github/workflows/cluster.yml, and see pgbaton's docs/pipelines.md for
+# Deploys a cluster from Git with GitHub Actions. Copy this file to .github/workflows/cluster.yml, and see pgbaton's docs/install/pipelines.md for
 # the setup.
 name: cluster
 

@@ -1,4 +1,4 @@
-# Deploys a cluster from Git with GitLab CI/CD. Copy this file to .gitlab-ci.yml, and see pgbaton's docs/pipelines.md for the setup.
+# Deploys a cluster from Git with GitLab CI/CD. Copy this file to .gitlab-ci.yml, and see pgbaton's docs/install/pipelines.md for the setup.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"

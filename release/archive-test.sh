@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# archive-test.sh PACKAGES: tests the command's archive (docs/check.md) against a real server, as an unprivileged user without Java.
+# archive-test.sh PACKAGES: tests the command's archive (docs/start/check.md) against a real server, as an unprivileged user without Java.
 # Also checks that each package format has the man pages and the shell completion. Runs in the toolbox, in its own network namespace.
 set -euo pipefail
 bin=/usr/lib/postgresql/17/bin

@@ -1,4 +1,4 @@
-# Builds a release of pgbaton from a tag, and publishes its packages, images, Helm chart and archives. See docs/pipelines.md.
+# Builds a release of pgbaton from a tag, and publishes its packages, images, Helm chart and archives. See docs/install/pipelines.md.
 name: release
 
 on:

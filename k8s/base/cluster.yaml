@@ -1,4 +1,4 @@
-# The cluster file (docs/cluster-file.md) as a template: a line with ${postgres} or ${pgbouncer} stands for each of these pods.
+# The cluster file (docs/reference/cluster-file.md) as a template: a line with ${postgres} or ${pgbouncer} stands for each of these pods.
 apiVersion: pgbaton.io/v1
 kind: Cluster
 metadata: { name: orders }

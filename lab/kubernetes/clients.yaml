@@ -1,4 +1,4 @@
-# Four clients on each node write through the Service orders-rw, with the settings that docs/kubernetes-production.md recommends.
+# Four clients on each node write through the Service orders-rw, with the settings that docs/install/kubernetes.md recommends.
 # They print a line for each statement: "kept" or "failed", the client, the time, the pool's address, and the row's id or the error.
 # Three clients keep their connection and write twice a second. The fourth logs in once a second. More would overload two cores.
 apiVersion: apps/v1

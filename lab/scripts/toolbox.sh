@@ -253,7 +253,7 @@ failed() {
 
 # advice LOG: prints the likely cause and remedy of a failed download or installation, based on its log.
 advice() {
-    local container='or run pgbaton in a debian:13 container (docs/lab.md).'
+    local container='or run pgbaton in a debian:13 container (docs/design/lab.md).'
     if grep -q 'No space left' "$1"; then
         echo "The disk is full."
     elif grep -qE 'Release signed by unknown key|keyring file not available' "$1"; then

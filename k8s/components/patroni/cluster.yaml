@@ -1,4 +1,4 @@
-# The cluster file (docs/patroni.md) as a template: a line with ${pgbouncer} stands for each of these pods.
+# The cluster file (docs/operate/patroni.md) as a template: a line with ${pgbouncer} stands for each of these pods.
 apiVersion: pgbaton.io/v1
 kind: Cluster
 metadata: { name: orders }

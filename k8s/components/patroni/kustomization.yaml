@@ -1,4 +1,4 @@
-# Patroni manages the nodes, and clients connect through PgBouncer and then pgpool-II. See docs/patroni.md.
+# Patroni manages the nodes, and clients connect through PgBouncer and then pgpool-II. See docs/operate/patroni.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 configMapGenerator:

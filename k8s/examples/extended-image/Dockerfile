@@ -1,4 +1,4 @@
-# Extends the image postgres with pgvector, and with WAL-G if this directory has an executable named wal-g. See docs/images.md.
+# Extends the image postgres with pgvector, and with WAL-G if this directory has an executable named wal-g. See docs/install/images.md.
 ARG IMAGE=pgbaton/postgres
 FROM ${IMAGE}
 USER root

@@ -1,4 +1,4 @@
-# The production cluster. See docs/kubernetes-kustomize.md for how to customize it.
+# The production cluster. See docs/install/kustomize.md for how to customize it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-production

@@ -1,4 +1,4 @@
-# A staging cluster for testing changes. See docs/kubernetes-kustomize.md for how to customize it.
+# A staging cluster for testing changes. See docs/install/kustomize.md for how to customize it.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: pgbaton-staging

@@ -106,7 +106,7 @@ public final class Pgbaton {
             paramLabel = "URL",
             description =
                     "Use this gateway instead of etcd and Kafka, for status, events, audit and the routine operations (environment:"
-                            + " PGBATON_GATEWAY, which --etcd overrides). See docs/api.md.")
+                            + " PGBATON_GATEWAY, which --etcd overrides). See docs/reference/api.md.")
     private @Nullable String gateway;
 
     private boolean etcdOnCommandLine;

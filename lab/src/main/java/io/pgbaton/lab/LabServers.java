@@ -26,7 +26,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the servers of a lab plan and assigns their addresses, which docs/lab.md lists. */
+/**
+ * Creates the servers of a lab plan and assigns their addresses, which docs/design/lab.md lists.
+ */
 final class LabServers {
     private final LabPlan plan;
     private final RunFolder run;

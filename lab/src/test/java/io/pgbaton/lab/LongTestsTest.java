@@ -85,8 +85,8 @@ class LongTestsTest {
         // When
         List<String> chosen =
                 chosenAfterChanging(
-                        "docs/backups.md",
-                        "docs/sites.md",
+                        "docs/operate/backups.md",
+                        "docs/operate/sites.md",
                         "share/README.md",
                         "share/cluster.schema.json",
                         "libs/connect/src/test/java/io/pgbaton/connect/node/ControlSessionTest.java",

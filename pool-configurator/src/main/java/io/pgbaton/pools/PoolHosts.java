@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the pools' hosts file up to date, so that PgBouncer and pgpool-II reach the nodes without a
- * DNS answer (docs/dns.md). Thread-safe.
+ * DNS answer (docs/install/dns.md). Thread-safe.
  */
 final class PoolHosts implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(PoolHosts.class);
@@ -53,7 +53,7 @@ final class PoolHosts implements AutoCloseable {
                 throw new IllegalArgumentException(
                         "pgbaton.hosts-file: "
                                 + path
-                                + " is this host's /etc/hosts, whose entries would hide every change in DNS; use a separate file, and mount it for the pool only (docs/dns.md)");
+                                + " is this host's /etc/hosts, whose entries would hide every change in DNS; use a separate file, and mount it for the pool only (docs/install/dns.md)");
             }
         } catch (IOException e) {
             throw new UncheckedIOException("pgbaton.hosts-file: cannot read " + path, e);
@@ -80,7 +80,7 @@ final class PoolHosts implements AutoCloseable {
         Map<String, Optional<String>> before = names.put(view.name(), wanted);
         if (file == null && !wanted.isEmpty() && (before == null || before.isEmpty())) {
             LOG.warnf(
-                    "pools depend on DNS during a failover; set pgbaton.hosts-file (docs/dns.md) cluster=%s",
+                    "pools depend on DNS during a failover; set pgbaton.hosts-file (docs/install/dns.md) cluster=%s",
                     view.name());
         }
         if (!wanted.equals(before)) {

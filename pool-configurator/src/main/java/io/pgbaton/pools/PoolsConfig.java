@@ -37,7 +37,10 @@ public interface PoolsConfig {
     @WithDefault("false")
     boolean eventsViaEtcd();
 
-    /** Returns the file that the pools on this host have mounted as /etc/hosts (docs/dns.md). */
+    /**
+     * Returns the file that the pools on this host have mounted as /etc/hosts
+     * (docs/install/dns.md).
+     */
     Optional<Path> hostsFile();
 
     /** Returns the settings for connecting to etcd. */

@@ -75,7 +75,7 @@ public final class ApplyCommand implements Callable<Integer> {
             paramLabel = "FILE",
             description =
                     "Read the YAML documents from FILE, or from standard input if FILE is -. See"
-                            + " docs/cluster-file.md for clusters and docs/gateway.md for receivers.")
+                            + " docs/reference/cluster-file.md for clusters and docs/operate/monitoring.md for receivers.")
     private Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
@@ -120,7 +120,7 @@ public final class ApplyCommand implements Callable<Integer> {
             names = "--site",
             paramLabel = "NAME",
             description =
-                    "For a cluster with two sites, name the site that this etcd belongs to. Required the first time (docs/sites.md).")
+                    "For a cluster with two sites, name the site that this etcd belongs to. Required the first time (docs/operate/sites.md).")
     private @Nullable String site;
 
     /** The value of {@code --recover} for the current document, which a removed cluster implies. */

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         header = "Show who requested each operation, when and why, and its result.",
         description = {
             "",
-            "The newest 1,000 entries of each cluster are kept. See docs/audit.md for the operations that are recorded."
+            "The newest 1,000 entries of each cluster are kept. See docs/operate/monitoring.md for the operations that are recorded."
         },
         footer = {"# Show the operations of the last two hours", "pgbaton audit --since 2h"})
 public final class AuditCommand extends OperationCommand {

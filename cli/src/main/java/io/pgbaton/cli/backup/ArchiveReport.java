@@ -24,7 +24,7 @@ public final class ArchiveReport {
                                     top.err()
                                             .println(
                                                     "pgbaton: the file no longer configures backups; change archive_command on each node,"
-                                                            + " or WAL will accumulate on the next primary (docs/backups.md)"));
+                                                            + " or WAL will accumulate on the next primary (docs/operate/backups.md)"));
             return;
         }
         List<String> needs = NodeQueries.missingPrerequisites(spec);
@@ -32,7 +32,7 @@ public final class ArchiveReport {
             top.out().flush();
             top.err()
                     .println(
-                            "pgbaton: the nodes do not meet these requirements for backups (docs/backups.md):\n  "
+                            "pgbaton: the nodes do not meet these requirements for backups (docs/operate/backups.md):\n  "
                                     + String.join("\n  ", needs));
         }
     }

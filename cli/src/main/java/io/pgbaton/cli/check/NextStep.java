@@ -30,7 +30,7 @@ final class NextStep {
                     .formatted(manager);
         }
         if (report.nodes().stream().anyMatch(node -> node.version() < ServerVersion.OLDEST_MAJOR)) {
-            return "upgrade to PostgreSQL %d or later if pgbaton is to perform the failovers (docs/versions.md)."
+            return "upgrade to PostgreSQL %d or later if pgbaton is to perform the failovers (docs/start/support.md)."
                     .formatted(ServerVersion.OLDEST_MAJOR);
         }
         if (report.nodes().size() < 2) {
@@ -38,11 +38,11 @@ final class NextStep {
         }
         return switch (manager) {
             case "" ->
-                    "write a cluster file with pgbaton check --write cluster.yaml, and follow docs/setup.md to get automatic failover.";
+                    "write a cluster file with pgbaton check --write cluster.yaml, and follow docs/install/servers.md to get automatic failover.";
             case "Patroni" ->
-                    "declare the cluster with engine: patroni (docs/patroni.md), and run pgbaton migrate from-patroni --dry-run to see whether pgbaton can take over the failovers.";
+                    "declare the cluster with engine: patroni (docs/operate/patroni.md), and run pgbaton migrate from-patroni --dry-run to see whether pgbaton can take over the failovers.";
             default ->
-                    "follow docs/setup.md if pgbaton is to replace %s, and disable that manager's failover before you run pgbaton apply."
+                    "follow docs/install/servers.md if pgbaton is to replace %s, and disable that manager's failover before you run pgbaton apply."
                             .formatted(manager);
         };
     }

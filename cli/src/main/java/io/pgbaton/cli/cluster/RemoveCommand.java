@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "",
             "The nodes keep running. They replicate, archive WAL and restart without etcd, but there are no more failovers,"
                     + " scheduled backups or alerts. Every node must be reachable from this host. If the command is interrupted, run it"
-                    + " again. To manage the cluster again, apply its cluster file. See docs/nodes.md.",
+                    + " again. To manage the cluster again, apply its cluster file. See docs/operate/nodes.md.",
             "",
             "Exit status: 0 the cluster was removed (with --dry-run: it can be removed), 1 otherwise."
         },

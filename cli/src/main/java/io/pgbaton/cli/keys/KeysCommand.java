@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
         name = "keys",
         header = "Save pgbaton's etcd keys to a file, or restore them.",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"", "See docs/etcd-lost.md for recovering from etcd data loss."},
+        description = {"", "See docs/operate/etcd.md for recovering from etcd data loss."},
         footer = {"# Save the keys of all clusters", "pgbaton keys save pgbaton-keys.json"})
 public final class KeysCommand implements Runnable {
 

@@ -65,12 +65,12 @@ abstract class DirectionCommand extends ClusterCommand {
         Migration migration = keys.value(Migration.key(cluster));
         if (migration == null && active.engine() == ClusterSpec.Engine.STREAMING) {
             throw new CommandException(
-                    "cluster %s has engine: streaming and was not migrated from Patroni; a migration starts from a cluster with engine: patroni (docs/patroni-migration.md)"
+                    "cluster %s has engine: streaming and was not migrated from Patroni; a migration starts from a cluster with engine: patroni (docs/operate/patroni-migration.md)"
                             .formatted(cluster));
         }
         if (keys.value(Key.topology(cluster)) == null) {
             throw new CommandException(
-                    "pgbaton has not adopted the Patroni cluster %s; see pgbaton status. Patroni must use pgbaton's etcd (etcd3): a separate etcd, Consul, ZooKeeper, Raft and Kubernetes are not supported (docs/patroni-migration.md)"
+                    "pgbaton has not adopted the Patroni cluster %s; see pgbaton status. Patroni must use pgbaton's etcd (etcd3): a separate etcd, Consul, ZooKeeper, Raft and Kubernetes are not supported (docs/operate/patroni-migration.md)"
                             .formatted(cluster));
         }
         MigrationProgress progress = new MigrationProgress(top(), store, cluster, target);

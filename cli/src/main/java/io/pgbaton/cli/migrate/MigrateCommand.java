@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 public final class MigrateCommand implements Runnable {
 
     private static final String RESUMING =
-            "The coordinators continue if this command is interrupted. Run it again to follow the migration, or run the opposite command to undo it. See docs/patroni-migration.md.";
+            "The coordinators continue if this command is interrupted. Run it again to follow the migration, or run the opposite command to undo it. See docs/operate/patroni-migration.md.";
     private static final String EXIT =
             "Exit status: 0 finished (with --dry-run: no blockers), 1 refused or reversed, 3 still in progress after --wait.";
 

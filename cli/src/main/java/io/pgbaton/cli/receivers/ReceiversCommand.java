@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "receivers",
         header = "List the alert receivers and their delivery status.",
-        description = {"", "To add a receiver, run pgbaton apply -f FILE; see docs/gateway.md."},
+        description = {
+            "",
+            "To add a receiver, run pgbaton apply -f FILE; see docs/operate/monitoring.md."
+        },
         footer = {"# Show whether alerts are being delivered", "pgbaton receivers"})
 public final class ReceiversCommand implements Callable<Integer> {
 
@@ -63,7 +66,9 @@ public final class ReceiversCommand implements Callable<Integer> {
             if (top.json()) {
                 top.printJson(lines);
             } else if (lines.isEmpty()) {
-                top.out().println("no receiver is declared; docs/gateway.md has an example");
+                top.out()
+                        .println(
+                                "no receiver is declared; docs/operate/monitoring.md has an example");
             } else {
                 top.out().println(table(lines));
             }

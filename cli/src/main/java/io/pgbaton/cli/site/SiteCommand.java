@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         description = {
             "",
-            "Each site has its own etcd, so --etcd selects the site that the command applies to. See docs/sites.md."
+            "Each site has its own etcd, so --etcd selects the site that the command applies to. See docs/operate/sites.md."
         },
         footer = {
             "# Show which site is active",

@@ -110,7 +110,7 @@ final class StatusText {
         CurrentVerdict verdict = status.verdict();
         if (verdict != null) {
             lines.add(
-                    "VERDICT   %s for %s since %s: %s (docs/refusals.md#%s)"
+                    "VERDICT   %s for %s since %s: %s (docs/reference/alerts.md#%s)"
                             .formatted(
                                     verdict.verdict(),
                                     verdict.primary(),

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         header = "Create a token, and print its secret.",
         description = {
             "",
-            "The secret is printed only once; etcd stores its hash. See docs/access.md for the roles."
+            "The secret is printed only once; etcd stores its hash. See docs/install/security.md for the roles."
         },
         footer = {
             "# Let a pipeline run operations on the cluster orders for 90 days",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
         header =
                 "Upgrade the cluster to a new major version of PostgreSQL, with the option to switch back.",
         synopsisSubcommandLabel = "COMMAND",
-        description = {"", "See docs/major-upgrade.md for the procedure."},
+        description = {"", "See docs/operate/major-upgrade.md for the procedure."},
         footer = {
             "# Check whether the cluster can be upgraded to PostgreSQL 18",
             "pgbaton major-upgrade start --to 18 --dry-run",

@@ -124,7 +124,7 @@ class StatusCommandTest {
                 .contains(
                         "VERDICT   disk-full for pg2 since 2026-11-21 12:56:00Z (4m ago): its"
                                 + " server has no room to write to (53100), told to [a, b, c]"
-                                + " (docs/refusals.md#disk-full)");
+                                + " (docs/reference/alerts.md#disk-full)");
     }
 
     @Test

@@ -77,7 +77,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
                     Optional.empty();
             case Topics.State.Checked(Map<Topic, String> refused) ->
                     Optional.of(
-                            "Kafka refuses these topics, so their events are not delivered: %s. Create them, or grant the ACLs listed in docs/kafka.md"
+                            "Kafka refuses these topics, so their events are not delivered: %s. Create them, or grant the ACLs listed in docs/install/kafka.md"
                                     .formatted(listed(refused)));
         };
     }

@@ -22,7 +22,8 @@ import java.util.function.LongSupplier;
 /**
  * Handles the case that etcd is behind the nodes: it has lost the cluster's data, or has it only up
  * to an older epoch. No decision is then based on etcd. An alert is raised, and once an operator
- * consents, the cluster continues from the nodes' own records (docs/failover.md, "Etcd lost").
+ * consents, the cluster continues from the nodes' own records (docs/design/failover.md, "Etcd
+ * lost").
  */
 public final class OutdatedEtcdHandler {
 

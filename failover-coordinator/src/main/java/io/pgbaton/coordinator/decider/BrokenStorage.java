@@ -21,8 +21,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Convicts a primary that rejects new logins because of its own storage, once enough voters have
- * confirmed that with logins of their own (docs/failover.md, "Broken storage"). Used only on the
- * decider's thread.
+ * confirmed that with logins of their own (docs/design/failover.md, "Broken storage"). Used only on
+ * the decider's thread.
  */
 final class BrokenStorage {
 

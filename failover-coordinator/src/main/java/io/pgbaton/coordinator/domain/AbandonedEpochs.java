@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Determines what the WAL of the revoked voters (R) proves when abandoned epochs have recorded
- * candidates (docs/failover.md, "Re-adoption"). Has no side effects.
+ * candidates (docs/design/failover.md, "Re-adoption"). Has no side effects.
  *
  * @param topology the sealed topology
  * @param epochs all recorded epochs

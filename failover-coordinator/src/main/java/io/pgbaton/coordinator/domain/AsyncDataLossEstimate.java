@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Estimates the data loss of a failover when a quorum rule with n = 0 applies. Nothing then proves
  * that a standby has every acknowledged commit, so an automatic failover is based on the
- * replication lag when the primary was last seen (docs/failover.md, "n = 0"). A new decider has no
- * estimate until it has seen the primary. Not thread-safe.
+ * replication lag when the primary was last seen (docs/design/failover.md, "n = 0"). A new decider
+ * has no estimate until it has seen the primary. Not thread-safe.
  */
 public final class AsyncDataLossEstimate {
 

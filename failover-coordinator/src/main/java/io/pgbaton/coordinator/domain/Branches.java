@@ -18,10 +18,10 @@ import java.util.TreeMap;
 
 /**
  * Corrects the order of WAL positions (I5) after two or more candidates were lost before their seal
- * (docs/failover.md, "Competing branches"). Each of them began its own branch of WAL, possibly with
- * the same timeline number. The furthest position can then be on the branch of an earlier
- * candidate, while a node with less WAL holds commits that a later candidate acknowledged before
- * its marker. Has no side effects.
+ * (docs/design/failover.md, "Competing branches"). Each of them began its own branch of WAL,
+ * possibly with the same timeline number. The furthest position can then be on the branch of an
+ * earlier candidate, while a node with less WAL holds commits that a later candidate acknowledged
+ * before its marker. Has no side effects.
  *
  * @param topology the sealed topology
  * @param epochs all recorded epochs

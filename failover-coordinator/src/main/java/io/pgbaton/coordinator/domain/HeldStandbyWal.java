@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The WAL of a delayed or paused standby, which is compared without being drained
- * (docs/failover.md, "Held standbys"). Has no side effects.
+ * (docs/design/failover.md, "Held standbys"). Has no side effects.
  *
  * @param replayed the standby's marker and timeline at the end of its last replayed record
  * @param received the end of the standby's WAL; null if it has not streamed since it was started

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reasons why no standby is promoted. Each has a metric label and an anchor in
- * docs/refusals.md.
+ * docs/reference/alerts.md.
  */
 public enum Veto {
     ON_HOLD("the cluster is on hold", "pgbaton release"),

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records for each pair of nodes the numeric address at which one reaches the other, and keeps the
- * standbys' {@code hostaddr} equal to it (docs/dns.md). Nodes that are declared by IP address need
- * no route. The tests run on their own threads.
+ * standbys' {@code hostaddr} equal to it (docs/install/dns.md). Nodes that are declared by IP
+ * address need no route. The tests run on their own threads.
  */
 public final class RouteWatch implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(RouteWatch.class);

@@ -1,4 +1,4 @@
-/** Maintains the record of which server is which node (docs/failover.md, I16). */
+/** Maintains the record of which server is which node (docs/design/failover.md, I16). */
 @NullMarked
 package io.pgbaton.coordinator.identity;
 

@@ -16,8 +16,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Restarts standbys that have paused replay because a limit such as {@code max_connections} is
- * lower than their primary's, so that {@code node prepare} raises it (docs/failover.md, "Limits
- * that standbys must match"). Used only on the decider's thread.
+ * lower than their primary's, so that {@code node prepare} raises it (docs/design/failover.md,
+ * "Limits that standbys must match"). Used only on the decider's thread.
  */
 final class LimitRestarts {
 

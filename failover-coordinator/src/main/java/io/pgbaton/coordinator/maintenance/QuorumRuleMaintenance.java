@@ -24,9 +24,9 @@ import org.jboss.logging.Logger;
 
 /**
  * Adapts the quorum rule of a healthy primary to the cluster file and the available standbys
- * (docs/failover.md, "Changing the rule"). Removes a voter that is gone or no longer declared, adds
- * a standby that streams, and keeps {@code synchronous_standby_names} equal to the rule. Runs on
- * the decider's thread, because it writes to etcd.
+ * (docs/design/failover.md, "Changing the rule"). Removes a voter that is gone or no longer
+ * declared, adds a standby that streams, and keeps {@code synchronous_standby_names} equal to the
+ * rule. Runs on the decider's thread, because it writes to etcd.
  */
 final class QuorumRuleMaintenance {
 

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Changes the quorum rule of a running primary (docs/failover.md, "Changing the rule"). The new
- * rule is recorded as pending before it is applied, so that a recovery satisfies both rules in the
- * meantime (I2). It becomes the current rule once it is confirmed: a marker written after the
+ * Changes the quorum rule of a running primary (docs/design/failover.md, "Changing the rule"). The
+ * new rule is recorded as pending before it is applied, so that a recovery satisfies both rules in
+ * the meantime (I2). It becomes the current rule once it is confirmed: a marker written after the
  * postmaster has loaded the new {@code synchronous_standby_names} is reported as flushed by enough
  * voters, and by every walsender that was connected at that time [V6].
  *

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 final class MigrationPlan {
 
-    /** The kinds of step; docs/failover.md describes them. */
+    /** The kinds of step; docs/design/failover.md describes them. */
     enum Action {
         PAUSE,
         GUARD,

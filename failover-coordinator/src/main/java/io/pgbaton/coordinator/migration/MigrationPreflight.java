@@ -197,7 +197,7 @@ final class MigrationPreflight {
                     "spec.patroni.stop is not set: stop the agents when this command asks for it; there is no automatic failover until then");
         }
         warnings.add(
-                "Patroni's REST API, callbacks and leader key will stop working; load balancers and vip-manager must not depend on them (docs/load-balancers.md)");
+                "Patroni's REST API, callbacks and leader key will stop working; load balancers and vip-manager must not depend on them (docs/install/load-balancers.md)");
     }
 
     /**
@@ -246,7 +246,7 @@ final class MigrationPreflight {
             case AdoptionPlan.Refused refused -> {
                 refused.nodes().forEach((node, why) -> blockers.add(node + ": " + why));
                 blockers.add(
-                        "the servers are not ready for pgbaton; docs/patroni-migration.md lists the roles and grants that they need");
+                        "the servers are not ready for pgbaton; docs/operate/patroni-migration.md lists the roles and grants that they need");
                 return Optional.empty();
             }
             case AdoptionPlan.Feasible feasible -> {

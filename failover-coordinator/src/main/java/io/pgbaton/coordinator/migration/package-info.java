@@ -1,4 +1,4 @@
-/** Moves a cluster between Patroni and pgbaton (docs/failover.md, "Migration"). */
+/** Moves a cluster between Patroni and pgbaton (docs/design/failover.md, "Migration"). */
 @NullMarked
 package io.pgbaton.coordinator.migration;
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Manages a cluster that runs under Patroni. Patroni elects the leader, promotes it, and rejoins
  * old primaries. pgbaton reads Patroni's keys, verifies by SQL which node accepts writes, and
  * routes clients to that node. It never writes Patroni's keys, changes a setting, or fences or
- * promotes a node (docs/patroni.md).
+ * promotes a node (docs/operate/patroni.md).
  *
  * <ol>
  *   <li>When the primary is losing the leader role or has lost it ({@link LeaderDeparture}), a

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recovery step 8 (repoint) for one standby whose replay is delayed or paused, without forcing it
- * to replay any WAL (docs/failover.md, "Held standbys").
+ * to replay any WAL (docs/design/failover.md, "Held standbys").
  */
 final class HeldFollower {
 

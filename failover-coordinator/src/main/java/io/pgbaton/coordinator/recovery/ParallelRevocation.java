@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * settings without loading them. Each standby has its own thread, which waits between the stages.
  *
  * <p>Standbys whose replay is delayed or paused are left out, unless the others are not enough
- * (docs/failover.md, "Held standbys").
+ * (docs/design/failover.md, "Held standbys").
  */
 public final class ParallelRevocation implements AutoCloseable {
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a recovery (docs/failover.md, "Recovery, step by step"; docs/decisions/0003).
+ * One run of a recovery (docs/design/failover.md, "Recovery, step by step"; docs/decisions/0003).
  *
  * <ol start="0">
  *   <li>Dry check, without side effects ({@link io.pgbaton.coordinator.domain.DryCheck}, run by the

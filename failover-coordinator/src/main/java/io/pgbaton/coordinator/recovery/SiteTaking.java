@@ -20,9 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins an epoch in which this site becomes the active site (docs/failover.md, "Two sites"). Each
- * method of doing so leaves an open journal, which is then continued like any other {@link
- * Recovery}.
+ * Begins an epoch in which this site becomes the active site (docs/design/failover.md, "Two
+ * sites"). Each method of doing so leaves an open journal, which is then continued like any other
+ * {@link Recovery}.
  */
 public final class SiteTaking {
     private final RecoveryContext context;

@@ -38,7 +38,7 @@ public record Timing(
     /** The approximate number of round trips of a login with TLS and SCRAM, which is one step. */
     private static final int STEP_ROUND_TRIPS = 8;
 
-    /** The default timeouts, as specified in docs/failover.md. */
+    /** The default timeouts, as specified in docs/design/failover.md. */
     public static final Timing DEFAULT =
             new Timing(
                     Duration.ofSeconds(3),

@@ -1,6 +1,6 @@
 /**
- * The steps of a failover or switchover (docs/failover.md): the changes made on each node, their
- * order, and the proofs that they require.
+ * The steps of a failover or switchover (docs/design/failover.md): the changes made on each node,
+ * their order, and the proofs that they require.
  */
 @NullMarked
 package io.pgbaton.coordinator.recovery;

@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Handles a request for an in-place restore (PITR; docs/failover.md, "Back in time"). Restarts the
- * nodes, each of which gets the restored data before it starts, and then adopts the cluster with
- * that data. The decider makes no other decisions about the cluster meanwhile.
+ * Handles a request for an in-place restore (PITR; docs/design/failover.md, "Back in time").
+ * Restarts the nodes, each of which gets the restored data before it starts, and then adopts the
+ * cluster with that data. The decider makes no other decisions about the cluster meanwhile.
  */
 public final class InPlaceRestores {
 

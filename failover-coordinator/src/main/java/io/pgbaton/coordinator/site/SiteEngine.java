@@ -30,8 +30,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages one site of a cluster that spans two sites (docs/failover.md, "Two sites"). Each round
- * determines this site's {@linkplain SiteRole role}. While the site is active, its nodes are
+ * Manages one site of a cluster that spans two sites (docs/design/failover.md, "Two sites"). Each
+ * round determines this site's {@linkplain SiteRole role}. While the site is active, its nodes are
  * managed as if there were no other site.
  */
 public final class SiteEngine implements Engine {

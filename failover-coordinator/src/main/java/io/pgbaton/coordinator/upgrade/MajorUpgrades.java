@@ -36,9 +36,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a request for a major version upgrade (docs/failover.md, "Another major version").
- * While the inactive side is being built or is replicating, the active side is managed as usual:
- * all long-running work happens outside the decider's thread.
+ * Carries out a request for a major version upgrade (docs/design/failover.md, "Another major
+ * version"). While the inactive side is being built or is replicating, the active side is managed
+ * as usual: all long-running work happens outside the decider's thread.
  */
 public final class MajorUpgrades {
 

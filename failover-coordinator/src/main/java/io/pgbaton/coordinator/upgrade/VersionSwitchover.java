@@ -43,8 +43,8 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Switches clients from the active side of a major upgrade to the inactive side (docs/failover.md,
- * "Another major version").
+ * Switches clients from the active side of a major upgrade to the inactive side
+ * (docs/design/failover.md, "Another major version").
  *
  * <ol>
  *   <li>While clients keep working, check that both sides have the same schema and that the

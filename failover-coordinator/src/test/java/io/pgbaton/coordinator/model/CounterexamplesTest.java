@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that each known way to lose a commit (V1 to V14) occurs when its fix is disabled, and not
  * otherwise. The production code is the same in both cases: the model disables a fix by giving
- * false responses (docs/model.md).
+ * false responses (docs/design/model.md).
  */
 class CounterexamplesTest {
 

@@ -3,7 +3,7 @@ package io.pgbaton.coordinator.model;
 /**
  * The specification's fix for each known way to lose a commit (V) and each dead end (H). A test
  * disables a fix by making the model give false responses; the production code is unchanged
- * (docs/model.md).
+ * (docs/design/model.md).
  */
 enum Fix {
     /** V1: {@code node prepare} respects the open journal and the node's own promise. */

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Regression test for a dead end that the exhaustive search found (docs/model.md, "What it
+ * Regression test for a dead end that the exhaustive search found (docs/design/model.md, "What it
  * showed").
  */
 class PastTheForkTest {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the journal transitions that the production code makes with the diagram in the
- * specification (docs/failover.md, "The journal and its successors"). Reports transitions that no
- * scenario has made, and transitions that are not in the diagram.
+ * specification (docs/design/failover.md, "The journal and its successors"). Reports transitions
+ * that no scenario has made, and transitions that are not in the diagram.
  */
 class PhaseTransitionsTest {
 

@@ -49,9 +49,9 @@ final class RecoveryWithoutFaults {
     record End(boolean serves, boolean allFollow, World world, List<Object> moves) {
 
         /**
-         * Returns whether this is the known dead end (docs/model.md): the candidate at the site
-         * that is becoming active was killed in mid-promotion, and was then started without {@code
-         * node prepare}.
+         * Returns whether this is the known dead end (docs/design/model.md): the candidate at the
+         * site that is becoming active was killed in mid-promotion, and was then started without
+         * {@code node prepare}.
          */
         boolean isKnownDeadEnd() {
             return !serves

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the ways in which both sites could acknowledge commits (docs/failover.md, I15). Each
+ * Tests the ways in which both sites could acknowledge commits (docs/design/failover.md, I15). Each
  * history is played twice: the violation occurs without its fix, and with the fix exactly one site
  * is active.
  */

@@ -1,6 +1,6 @@
 /**
  * A model checker for the recovery. It runs the production code, step by step and in every order of
- * events, against simulated PostgreSQL nodes and a simulated etcd (docs/model.md).
+ * events, against simulated PostgreSQL nodes and a simulated etcd (docs/design/model.md).
  */
 @NullMarked
 package io.pgbaton.coordinator.model;

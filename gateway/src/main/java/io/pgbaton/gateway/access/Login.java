@@ -58,7 +58,7 @@ public record Login(
             throw new Problem(
                     403,
                     "permission denied",
-                    "permission denied: this request needs the role %s for cluster %s, which the login \"%s\" does not have; see docs/access.md"
+                    "permission denied: this request needs the role %s for cluster %s, which the login \"%s\" does not have; see docs/install/security.md"
                             .formatted(role, cluster, name));
         }
     }

@@ -130,7 +130,7 @@ class LoginFilter {
         return new Problem(
                 401,
                 "authentication required",
-                "Authentication required. Send a token, either as 'Authorization: Bearer TOKEN' or as the password with any user name; see docs/access.md.");
+                "Authentication required. Send a token, either as 'Authorization: Bearer TOKEN' or as the password with any user name; see docs/install/security.md.");
     }
 
     private void reject(RoutingContext request, Problem problem) {

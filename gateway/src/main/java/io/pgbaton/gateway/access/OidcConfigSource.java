@@ -109,7 +109,7 @@ public final class OidcConfigSource implements ConfigSourceFactory {
                                         new IllegalArgumentException(
                                                 "pgbaton.oidc."
                                                         + name
-                                                        + " is required for single sign-on; see docs/access.md"));
+                                                        + " is required for single sign-on; see docs/install/security.md"));
         try {
             return parser.apply(value);
         } catch (IllegalArgumentException | UnusablePasswordFile e) {

@@ -112,6 +112,6 @@ class OidcLogins {
                 : new Problem(
                         503,
                         "the identity provider is unavailable",
-                        "The identity provider is unavailable; sign in with a named token instead (docs/access.md).");
+                        "The identity provider is unavailable; sign in with a named token instead (docs/install/security.md).");
     }
 }

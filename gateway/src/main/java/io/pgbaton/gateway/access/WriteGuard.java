@@ -44,7 +44,7 @@ public final class WriteGuard {
             throw new Problem(
                     403,
                     "HTTPS is required",
-                    "operations need HTTPS or a loopback address; set pgbaton.http.tls.certificate on the gateway, or pgbaton.behind-tls-proxy (docs/access.md)");
+                    "operations need HTTPS or a loopback address; set pgbaton.http.tls.certificate on the gateway, or pgbaton.behind-tls-proxy (docs/install/security.md)");
         }
     }
 

@@ -1,4 +1,4 @@
-/** Identifies the user of each request, and checks their role (docs/access.md). */
+/** Identifies the user of each request, and checks their role (docs/install/security.md). */
 @NullMarked
 package io.pgbaton.gateway.access;
 

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the health checks for load balancers (docs/load-balancers.md). */
+/** Serves the health checks for load balancers (docs/install/load-balancers.md). */
 @Path("/api/v1/clusters/{name}")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "clusters")

@@ -16,8 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the health checks that load balancers use in place of Patroni's (docs/load-balancers.md).
- * Each check returns why it fails, or empty if it passes. Performs no I/O.
+ * Decides the health checks that load balancers use in place of Patroni's
+ * (docs/install/load-balancers.md). Each check returns why it fails, or empty if it passes.
+ * Performs no I/O.
  *
  * @param states the latest state that each node has reported, by node name
  * @param primaryIsChanging whether a failover or switchover has begun to replace the primary

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Probes run on a fixed schedule, one per {@code interval}. A tick that passes while a probe is
  * running is skipped, never queued. After a refused connection, the next probe starts {@code
  * refusedGap} later, outside the schedule, so that two refusals at least that far apart are
- * observed as early as possible (docs/failover.md, "dead"). If the gap is longer than the interval,
- * the ticks within it still run, because the evidence would otherwise expire.
+ * observed as early as possible (docs/design/failover.md, "dead"). If the gap is longer than the
+ * interval, the ticks within it still run, because the evidence would otherwise expire.
  *
  * @param interval the time between two probes
  * @param refusedGap the minimum time between two refusals that together confirm a failure

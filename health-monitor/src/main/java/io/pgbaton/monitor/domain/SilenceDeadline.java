@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the <em>deciding probe</em> of a node whose probes are failing: it is sent exactly
- * {@code failover.silence} after the first missed probe (docs/failover.md, "Detection").
+ * {@code failover.silence} after the first missed probe (docs/design/failover.md, "Detection").
  *
  * <p>The deciding probe has a quarter of the usual timeout, because clients are waiting for its
  * result. A node that was slow or distant before its probes failed gets more, up to the whole

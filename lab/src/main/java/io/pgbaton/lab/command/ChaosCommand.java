@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = {
             "Inject random faults into a lab while clients read and write, and check for lost writes.",
-            "The same seed repeats the same faults. See docs/chaos.md for the kinds of faults."
+            "The same seed repeats the same faults. See docs/design/chaos.md for the kinds of faults."
         })
 public final class ChaosCommand implements Callable<Integer> {
     @Mixin private LabOptions options = new LabOptions();

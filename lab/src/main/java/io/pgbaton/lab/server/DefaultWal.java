@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * Replaces the WAL settings that the lab tunes for small, fast tests with PostgreSQL's defaults.
- * {@code wal_keep_size} gets the value that docs/setup.md asks for. The replication timeouts and
- * {@code wal_retrieve_retry_interval} already have theirs.
+ * {@code wal_keep_size} gets the value that docs/install/servers.md asks for. The replication
+ * timeouts and {@code wal_retrieve_retry_interval} already have theirs.
  */
 public final class DefaultWal {
 

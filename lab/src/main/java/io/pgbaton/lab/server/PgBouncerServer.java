@@ -120,8 +120,8 @@ public record PgBouncerServer(
     }
 
     /**
-     * Returns the settings that the playbook writes and docs/pools.md recommends. The lab uses no
-     * other tuning.
+     * Returns the settings that the playbook writes and docs/install/pools.md recommends. The lab
+     * uses no other tuning.
      */
     public static String recommended() {
         try (InputStream settings = PgBouncerServer.class.getResourceAsStream("/pools.ini")) {

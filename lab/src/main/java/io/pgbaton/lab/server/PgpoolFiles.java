@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The configuration files of the lab's pgpool-II, as docs/pools.md recommends them. */
+/** The configuration files of the lab's pgpool-II, as docs/install/pools.md recommends them. */
 record PgpoolFiles(Path folder, Secrets secrets) {
 
     /**

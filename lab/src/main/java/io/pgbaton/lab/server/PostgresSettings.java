@@ -48,9 +48,9 @@ final class PostgresSettings {
         wal_level = logical
         wal_log_hints = on
         wal_keep_size = 256MB
-        # Two segments: a promotion renames each that is spare, and syncs that (docs/setup.md).
+        # Two segments: a promotion renames each that is spare, and syncs that (docs/install/servers.md).
         min_wal_size = 2MB
-        # With four nodes pgbaton alone needs 11 (docs/setup.md); a standby's must not be lower.
+        # With four nodes pgbaton alone needs 11 (docs/install/servers.md); a standby's must not be lower.
         max_wal_senders = 20
         max_replication_slots = 10
         hot_standby = on
@@ -58,7 +58,7 @@ final class PostgresSettings {
         # With the default of 5 s a promotion that arrives while the stream breaks sleeps 5 s.
         # A shorter one has both standbys fork a walreceiver that fails every few milliseconds.
         wal_retrieve_retry_interval = 100ms
-        # Saves a standby that begins to stream the loading of libpq (docs/setup.md).
+        # Saves a standby that begins to stream the loading of libpq (docs/install/servers.md).
         shared_preload_libraries = 'libpqwalreceiver'
         wal_receiver_timeout = 3s
         tcp_keepalives_idle = 30

@@ -108,7 +108,7 @@ public record Secrets(RunFolder run) {
     ScramSecret scram(Role role) {
         // A standby derives its key at every connect, including during a failover while clients
         // wait. Iterations only slow down password guessing, which is hopeless against 128 random
-        // bits (docs/setup.md).
+        // bits (docs/install/servers.md).
         int iterations = role == Role.REPLICATION ? 1 : ScramSecret.USUAL;
         return ScramSecret.of(password(role), run.name() + role.user(), iterations);
     }

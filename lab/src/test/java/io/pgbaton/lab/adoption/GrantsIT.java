@@ -52,7 +52,7 @@ class GrantsIT {
                 ClusterSpecReader.read(
                         Files.readString(LabClusterFile.write(lab, "15m")),
                         "the lab's cluster file");
-        // docs/privileges.md tells administrators to do this.
+        // docs/install/roles.md tells administrators to do this.
         asSuperuser("revoke connect on database postgres from public");
     }
 

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs HAProxy with the configuration in docs/load-balancers.md, changing only its addresses. */
+/**
+ * Runs HAProxy with the configuration in docs/install/load-balancers.md, changing only its
+ * addresses.
+ */
 class LoadBalancerIT {
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 
@@ -73,7 +76,7 @@ class LoadBalancerIT {
 
     private Process startHaproxy(Lab lab) throws IOException {
         String configuration =
-                Files.readString(lab.checkout().resolve("docs/load-balancers.md"))
+                Files.readString(lab.checkout().resolve("docs/install/load-balancers.md"))
                         .split("```(haproxy)?", -1)[1]
                         .replace("bind :", "bind 127.0.0.1:")
                         .replaceAll("addr \\S+", "addr " + URI.create(Console.URL).getHost());

@@ -276,7 +276,8 @@ class ObjectsTest {
     }
 
     /**
-     * docs/kubernetes.md tells users to put a receiver's files into the secret pgbaton-receivers.
+     * docs/install/kubernetes.md tells users to put a receiver's files into the secret
+     * pgbaton-receivers.
      */
     @ParameterizedTest
     @ValueSource(strings = {"lab", "staging", "production"})
@@ -470,7 +471,7 @@ class ObjectsTest {
     }
 
     /**
-     * Overlays do not change the Job's image; docs/kubernetes-kustomize.md uses this sed command
+     * Overlays do not change the Job's image; docs/install/kustomize.md uses this sed command
      * instead.
      */
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Follows docs/kubernetes-backups.md. {@link OperatorTest} runs this class. */
+/** Follows docs/operate/kubernetes-backups.md. {@link OperatorTest} runs this class. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class OperatorBackupTest {
 

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
- * Follows docs/kubernetes.md on three Kubernetes nodes. The nested classes share one installation
- * of the chart, and each can run by itself.
+ * Follows docs/install/kubernetes.md on three Kubernetes nodes. The nested classes share one
+ * installation of the chart, and each can run by itself.
  */
 @EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
 @TestClassOrder(ClassOrderer.ClassName.class)

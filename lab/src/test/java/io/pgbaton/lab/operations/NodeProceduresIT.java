@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the procedures of docs/nodes.md on real servers while clients write. */
+/** Tests the procedures of docs/operate/nodes.md on real servers while clients write. */
 @Tag("long-recovery")
 class NodeProceduresIT {
 

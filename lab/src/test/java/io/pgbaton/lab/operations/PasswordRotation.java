@@ -26,8 +26,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Performs the steps of docs/passwords.md in a lab with PgBouncer and pgpool-II. The SQL is taken
- * from that page. An instance is used for one rotation.
+ * Performs the steps of docs/operate/passwords.md in a lab with PgBouncer and pgpool-II. The SQL is
+ * taken from that page. An instance is used for one rotation.
  */
 final class PasswordRotation {
     private static final Duration SOON = Duration.ofSeconds(90);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the procedure of docs/passwords.md on real servers. */
+/** Tests the procedure of docs/operate/passwords.md on real servers. */
 @Tag("long-recovery")
 class PasswordRotationIT {
     private static final Duration SOON = Duration.ofSeconds(90);

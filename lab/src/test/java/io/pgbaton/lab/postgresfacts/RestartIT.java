@@ -76,8 +76,8 @@ class RestartIT {
     }
 
     /**
-     * Shows why a promise is read from the file (docs/failover.md): any role can change the loaded
-     * value in its own session, but not the value in the file.
+     * Shows why a promise is read from the file (docs/design/failover.md): any role can change the
+     * loaded value in its own session, but not the value in the file.
      */
     @Test
     void T4_shouldLetAnyRoleSetTheLoadedPromiseInItsOwnSession() throws SQLException {

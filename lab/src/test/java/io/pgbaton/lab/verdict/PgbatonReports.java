@@ -67,7 +67,7 @@ public final class PgbatonReports implements AutoCloseable {
                                                 }));
         assertThat(LabAdoption.cli(lab, "status"))
                 .contains("VERDICT   " + verdict + " for " + primary)
-                .contains("docs/refusals.md#" + verdict);
+                .contains("docs/reference/alerts.md#" + verdict);
         awaitTold(
                 event ->
                         event instanceof PrimaryJudged judged

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Provokes each verdict other than a dead primary on real servers. Checks that an event and {@code
- * status} report it by name, and that pgbaton acts as docs/failover.md specifies.
+ * status} report it by name, and that pgbaton acts as docs/design/failover.md specifies.
  */
 class VerdictIT {
 

@@ -20,7 +20,7 @@ public final class DamagedPages extends BackupException {
 
     private DamagedPages(String what, String node, String advice) {
         super(
-                "%s: %s has a faulty disk or faulty memory. %s (docs/backups.md)"
+                "%s: %s has a faulty disk or faulty memory. %s (docs/operate/backups.md)"
                         .formatted(what, node, advice.formatted(node)));
     }
 

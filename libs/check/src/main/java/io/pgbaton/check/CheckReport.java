@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The report of {@code pgbaton check} on what a failover would do today. Also the command's JSON
- * output (docs/check.md).
+ * output (docs/start/check.md).
  *
  * @param summary which standby could take over, whether that would happen automatically, and what
  *     data could be lost

@@ -23,7 +23,7 @@ public record Draft(@Nullable String text, List<String> next) {
 
     private static final String FILE =
             """
-            # Written by pgbaton check. All keys: docs/cluster-file.md
+            # Written by pgbaton check. All keys: docs/reference/cluster-file.md
             %sapiVersion: pgbaton.io/v1
             kind: Cluster
             metadata: { name: %s }
@@ -119,7 +119,7 @@ public record Draft(@Nullable String text, List<String> next) {
                                                     .formatted(fix)));
         }
         if (lead.scope() != null) {
-            next.add("Create the monitor role, and add your pools: see docs/patroni.md.");
+            next.add("Create the monitor role, and add your pools: see docs/operate/patroni.md.");
         } else {
             lineup.servers()
                     .getFirst()
@@ -145,7 +145,7 @@ public record Draft(@Nullable String text, List<String> next) {
                         "Add a third node: with only two, commits block while either one is down.");
             }
             next.add(
-                    "Create the roles, and add your pools: see docs/setup.md. Commits will wait for one standby.");
+                    "Create the roles, and add your pools: see docs/install/servers.md. Commits will wait for one standby.");
         }
         next.add("Then run pgbaton apply -f FILE --dry-run to see what would change.");
         return next;

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures one planned switchover while test writers commit through the clients' endpoint
- * (docs/pools.md). The switchover is requested only after the endpoint is proven to route to the
- * primary. Anything that cannot be verified afterwards is reported as a problem. An instance is
- * used for one run on one thread; only {@link #interrupt} may be called from other threads.
+ * (docs/install/pools.md). The switchover is requested only after the endpoint is proven to route
+ * to the primary. Anything that cannot be verified afterwards is reported as a problem. An instance
+ * is used for one run on one thread; only {@link #interrupt} may be called from other threads.
  */
 public final class Measurement {
 

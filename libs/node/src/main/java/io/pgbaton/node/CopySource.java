@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the server which a node is about to be rewound to or cloned from is the identified
- * one (docs/failover.md, I16).
+ * one (docs/design/failover.md, I16).
  */
 final class CopySource {
 

@@ -58,7 +58,7 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
                                                         given.author(),
                                                         given.reason()))
                         .orElse(
-                                "is waiting: %s; it cannot start without etcd, because %s (docs/etcd-lost.md#while-etcd-is-down)"
+                                "is waiting: %s; it cannot start without etcd, because %s (docs/operate/etcd.md#while-etcd-is-down)"
                                         .formatted(failure, decision.why())));
         return override.isPresent();
     }

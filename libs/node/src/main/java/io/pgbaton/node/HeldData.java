@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * The data of a stopped standby that may be delayed or paused. It may have received WAL past a fork
- * without replaying it, and can then still follow the new primary (docs/failover.md, "Held
+ * without replaying it, and can then still follow the new primary (docs/design/failover.md, "Held
  * standbys").
  */
 record HeldData(String node, DataDirectory directory, PostgresTools binaries) {

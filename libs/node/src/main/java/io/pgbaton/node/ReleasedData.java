@@ -33,7 +33,7 @@ final class ReleasedData {
             return true;
         }
         throw new PreparationException(
-                "%s has no standby.signal, and is not the data directory of the primary of this removed cluster, so %s could become a second primary; make it a standby, or see \"Removing a cluster\" in docs/nodes.md"
+                "%s has no standby.signal, and is not the data directory of the primary of this removed cluster, so %s could become a second primary; make it a standby, or see \"Removing a cluster\" in docs/operate/nodes.md"
                         .formatted(data, node));
     }
 }

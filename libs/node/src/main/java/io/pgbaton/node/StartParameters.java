@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last step before a server starts, which keeps parameters from preventing the start, or from
- * pausing the replay of a standby (docs/parameters.md).
+ * pausing the replay of a standby (docs/operate/parameters.md).
  */
 final class StartParameters {
 

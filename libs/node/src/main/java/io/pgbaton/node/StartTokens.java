@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /**
  * Writes a new {@link StartToken} to a data directory and to etcd, just before its server starts.
- * The decider then recognizes that server even at a new address (docs/failover.md, I16).
+ * The decider then recognizes that server even at a new address (docs/design/failover.md, I16).
  */
 final class StartTokens {
 

@@ -181,7 +181,7 @@ public final class AuthorityKeeper {
     private NotAccepted unusable(String why) {
         return new NotAccepted(
                 "AuthorityMissing",
-                "Secret %s/%s %s; restore it from a backup, or begin to replace the CA (docs/kubernetes-secrets.md): %s"
+                "Secret %s/%s %s; restore it from a backup, or begin to replace the CA (docs/operate/kubernetes-secrets.md): %s"
                         .formatted(installation.namespace(), SECRET, why, command(NEW)));
     }
 

@@ -221,7 +221,7 @@ public final class ManagedCluster {
                 : Optional.of(
                         Finding.no(
                                 "VolumeLost",
-                                "The primary %s has a new volume, and does not start with an empty database. If no standby takes over, see docs/kubernetes-secrets.md#lost-volumes."
+                                "The primary %s has a new volume, and does not start with an empty database. If no standby takes over, see docs/operate/kubernetes-secrets.md#lost-volumes."
                                         .formatted(primary)));
     }
 

@@ -120,7 +120,7 @@ record Provisioning(ControlPlane plane, BatonCluster resource) {
         StringBuilder text = new StringBuilder();
         if (hasData && resource.getSpec().restore() != null) {
             text.append(
-                    " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/kubernetes-backups.md.");
+                    " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/operate/kubernetes-backups.md.");
         }
         if (imported.isPresent() && resource.getSpec().importFrom() != null) {
             text.append(' ')

@@ -34,7 +34,7 @@ public record SharedFate(Placement placement, int etcdMembers, Topology topology
         public Finding condition() {
             return Finding.no(
                     reason,
-                    "If the %1$s %2$s fails, no standby replaces %3$s, because the other %1$ss have %4$s (docs/kubernetes.md#hosts-and-zones)."
+                    "If the %1$s %2$s fails, no standby replaces %3$s, because the other %1$ss have %4$s (docs/install/kubernetes.md#hosts-and-zones)."
                             .formatted(kind, name, primary, remaining));
         }
 

@@ -6,7 +6,7 @@ import io.pgbaton.cluster.spec.Sites;
 
 /**
  * The last commit of a primary that hands over to the other site: a row in {@code pgbaton.site}
- * (docs/failover.md, "Two sites"). Only the promises of the receiving site's nodes determine
+ * (docs/design/failover.md, "Two sites"). Only the promises of the receiving site's nodes determine
  * whether the baton is valid. Has no side effects.
  *
  * @param epoch the epoch of the site that hands over

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines a site's role in a two-site cluster (docs/failover.md, "Two sites"). Has no side
- * effects, so that the decider and its test model share the same logic.
+ * Determines a site's role in a two-site cluster (docs/design/failover.md, "Two sites"). Has no
+ * side effects, so that the decider and its test model share the same logic.
  *
  * @param topology the current topology at this site, or null if there is none yet
  * @param open this site's open journal, or null

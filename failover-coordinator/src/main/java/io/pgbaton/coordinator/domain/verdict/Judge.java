@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes the verdict on the primary (docs/failover.md, "Detection"). Combines three kinds of
- * evidence (vantages, voters and commits), each with its own time limits, and does not convict the
- * primary when in doubt. Has no side effects.
+ * Computes the verdict on the primary (docs/design/failover.md, "Detection"). Combines three kinds
+ * of evidence (vantages, voters and commits), each with its own time limits, and does not convict
+ * the primary when in doubt. Has no side effects.
  */
 public final class Judge {
 

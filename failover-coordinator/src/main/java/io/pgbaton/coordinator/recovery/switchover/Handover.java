@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The active site's part of a planned switchover to the other site (docs/failover.md, "Two sites").
+ * The active site's part of a planned switchover to the other site (docs/design/failover.md, "Two
+ * sites").
  *
  * <ol>
  *   <li>As in a {@link Switchover}: wait for running transactions, open the journal, prepare the

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The steps of a switchover that depend on how it treats running transactions (docs/failover.md,
- * "Switchover"). Used by one thread, for one switchover.
+ * The steps of a switchover that depend on how it treats running transactions
+ * (docs/design/failover.md, "Switchover"). Used by one thread, for one switchover.
  */
 public interface TransactionDrain {
 

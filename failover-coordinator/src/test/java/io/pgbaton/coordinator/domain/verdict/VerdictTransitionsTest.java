@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the verdict transitions that one changed report can cause against the table in the
- * specification (docs/failover.md, "From verdict to verdict"). Tries every combination of reports,
- * and every change of one of them.
+ * specification (docs/design/failover.md, "From verdict to verdict"). Tries every combination of
+ * reports, and every change of one of them.
  */
 class VerdictTransitionsTest {
 

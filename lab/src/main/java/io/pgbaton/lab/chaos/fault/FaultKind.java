@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The kinds of fault that a chaos run can inject; docs/chaos.md describes them.
+ * The kinds of fault that a chaos run can inject; docs/design/chaos.md describes them.
  *
  * <p>Each maximum duration exceeds every timeout that the fault can trigger, so a longer fault
  * would test nothing new.

@@ -9,8 +9,8 @@ import java.util.List;
  * @param reads the number of successful reads
  * @param unknown the number of operations with an unknown outcome
  * @param uncovered the number of reads on a direct connection that missed a write acknowledged by
- *     another node. The client was still connected to an old primary, which docs/safety.md excludes
- *     from the guarantee
+ *     another node. The client was still connected to an old primary, which
+ *     docs/start/guarantees.md excludes from the guarantee
  */
 public record HistoryJudgement(
         List<Violation> violations, long acknowledged, long reads, long unknown, long uncovered) {

@@ -40,7 +40,8 @@ final class ReadCheck {
     /**
      * Returns whether a read went directly to a former primary. Terminating a session that waits
      * for a standby makes its commit visible there, although it was never acknowledged
-     * (docs/safety.md, limits). {@link PresenceCheck} detects the loss of acknowledged commits.
+     * (docs/start/guarantees.md, limits). {@link PresenceCheck} detects the loss of acknowledged
+     * commits.
      */
     private static boolean atAnOldPrimary(Read read, int newest) {
         return read.route() == Route.DIRECT && timeline(read) < newest;

@@ -94,7 +94,7 @@ public final class ArchivingRequirements {
         String program = program(spec);
         return usesArchiveWrapper(settings, program)
                 ? null
-                : "archive_command on %s does not run %s through pgbaton-archive; correct it (docs/backups.md)"
+                : "archive_command on %s does not run %s through pgbaton-archive; correct it (docs/operate/backups.md)"
                         .formatted(primary, program);
     }
 
@@ -119,7 +119,7 @@ public final class ArchivingRequirements {
         }
         if (!is(settings, "granted")) {
             needs.add(
-                    "the control role lacks the privileges needed for backups (docs/privileges.md)");
+                    "the control role lacks the privileges needed for backups (docs/install/roles.md)");
         }
         return needs;
     }

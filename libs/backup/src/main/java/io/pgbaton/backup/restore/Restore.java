@@ -400,7 +400,7 @@ public record Restore(
             }
             if (!arrived.getAsBoolean()) {
                 throw new BackupException(
-                        "%s, the history of the cluster's current timeline, is not in the repository; check why the primary does not archive: docs/backups.md#archive-behind"
+                        "%s, the history of the cluster's current timeline, is not in the repository; check why the primary does not archive: docs/operate/backups.md#archive-behind"
                                 .formatted(file));
             }
             String text = Files.readString(fetched);

@@ -41,7 +41,7 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
             throw new BackupException(
                     "backups are not configured for cluster "
                             + cluster
-                            + "; add spec.backup to the cluster file, then run pgbaton apply (docs/backups.md)");
+                            + "; add spec.backup to the cluster file, then run pgbaton apply (docs/operate/backups.md)");
         }
         return new DeclaredBackup(spec, backup);
     }

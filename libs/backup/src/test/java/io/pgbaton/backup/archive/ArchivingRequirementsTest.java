@@ -99,7 +99,7 @@ class ArchivingRequirementsTest {
                 .isInstanceOf(BackupException.class)
                 .hasMessage(
                         "archive_command on pg1 does not run wal-g through pgbaton-archive;"
-                                + " correct it (docs/backups.md)");
+                                + " correct it (docs/operate/backups.md)");
     }
 
     private static void require(ArchivingPrimary primary) {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identified servers of a cluster (docs/failover.md, I16).
+ * The identified servers of a cluster (docs/design/failover.md, I16).
  *
  * @param system the system identifier of the primary; null until the primary has answered
  * @param nodes by node name; a declared node without an entry has not been identified

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node needs to know in order to start while etcd is unavailable (docs/failover.md,
+ * What a node needs to know in order to start while etcd is unavailable (docs/design/failover.md,
  * "Starting without etcd"). The decider stores the same value on every node, so a copy of a data
  * directory may inherit it.
  *

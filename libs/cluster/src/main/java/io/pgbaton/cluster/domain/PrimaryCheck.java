@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The condition by which a pool recognizes the sealed primary on a new server connection
- * (docs/failover.md, I16). The server is either the identified one, or was restarted at the same
- * address and still has the primary's timeline and synchronous replication.
+ * (docs/design/failover.md, I16). The server is either the identified one, or was restarted at the
+ * same address and still has the primary's timeline and synchronous replication.
  *
  * @param server the identified server; null if none has answered yet
  * @param synchronous whether the primary always has {@code synchronous_standby_names} set

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The verdicts on a primary (docs/failover.md, "Detection: the verdict"). Events and values in etcd
- * hold the {@link #label} instead, so that a verdict from another version is passed on unchanged.
+ * The verdicts on a primary (docs/design/failover.md, "Detection: the verdict"). Events and values
+ * in etcd hold the {@link #label} instead, so that a verdict from another version is passed on
+ * unchanged.
  */
 public enum VerdictKind {
     HEALTHY("healthy"),

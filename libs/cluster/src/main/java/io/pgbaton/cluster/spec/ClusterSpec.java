@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a cluster file; docs/cluster-file.md describes every key. Created only by {@link
- * ClusterSpecReader}, which rejects invalid input with the line number and the reason.
+ * The content of a cluster file; docs/reference/cluster-file.md describes every key. Created only
+ * by {@link ClusterSpecReader}, which rejects invalid input with the line number and the reason.
  *
  * @param name the cluster's name, {@code [a-z0-9]([a-z0-9-]*[a-z0-9])?}
  * @param patroni the location of Patroni's keys and the access to its API; null with any other
@@ -123,7 +123,7 @@ public record ClusterSpec(
         }
     }
 
-    /** The three PostgreSQL roles that pgbaton uses; see docs/privileges.md. */
+    /** The three PostgreSQL roles that pgbaton uses; see docs/install/roles.md. */
     public record Credentials(Role control, Role monitor, Replication replication) {}
 
     /**
@@ -174,7 +174,7 @@ public record ClusterSpec(
     }
 
     /**
-     * The settings for failure detection and automatic failover; see docs/failover.md.
+     * The settings for failure detection and automatic failover; see docs/design/failover.md.
      *
      * @param vantages the health-monitor locations, of which a majority must agree that the primary
      *     has failed

@@ -62,7 +62,7 @@ public final class ClusterSpecReader {
         Node root = compose(yaml, problems);
         problems.throwIfAny();
         if (root == null) {
-            problems.add(1, "", "is empty; docs/cluster-file.md has an example");
+            problems.add(1, "", "is empty; docs/reference/cluster-file.md has an example");
             throw problems.found();
         }
         ClusterSpec spec = new ClusterSpecReader(problems).document(root);

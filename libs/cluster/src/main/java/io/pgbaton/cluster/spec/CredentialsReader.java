@@ -15,7 +15,7 @@ final class CredentialsReader {
         Uniqueness users =
                 new Uniqueness(
                         "a health-monitor must not be able to change a node, so use three different roles"
-                                + " (docs/privileges.md)");
+                                + " (docs/install/roles.md)");
         Section section = spec.requiredSection("credentials");
         ClusterSpec.Role control = role(section.requiredSection("control"), users);
         ClusterSpec.Role monitor = role(section.requiredSection("monitor"), users);

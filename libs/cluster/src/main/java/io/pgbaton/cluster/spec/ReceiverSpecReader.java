@@ -39,7 +39,7 @@ public final class ReceiverSpecReader {
         Node root = ClusterSpecReader.compose(yaml, problems);
         problems.throwIfAny();
         if (root == null) {
-            problems.add(1, "", "is empty; docs/gateway.md has an example");
+            problems.add(1, "", "is empty; docs/operate/monitoring.md has an example");
             throw problems.found();
         }
         Section document = Section.of(root, "", problems);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The two data centers of a cluster, as seen from one of them (docs/sites.md).
+ * The two data centers of a cluster, as seen from one of them (docs/operate/sites.md).
  *
  * @param first the site whose epochs are in the even thousands
  * @param second the site whose epochs are in the odd thousands

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the server that responds at a node's address is the one that was identified as
- * that node (docs/failover.md, I16). The decision needs no other server, so every service applies
- * it to every new connection.
+ * that node (docs/design/failover.md, I16). The decision needs no other server, so every service
+ * applies it to every new connection.
  *
  * @param declared the cluster file, with the addresses as declared
  */

@@ -272,7 +272,7 @@ public final class EventPublisher implements AutoCloseable {
             outbox.drop();
             if (unauthorized.add(entry.topic())) {
                 LOG.errorf(
-                        "not authorized to write to a Kafka topic, so its events are dropped; grant the ACLs listed in docs/kafka.md topic=%s",
+                        "not authorized to write to a Kafka topic, so its events are dropped; grant the ACLs listed in docs/install/kafka.md topic=%s",
                         entry.topic().kafkaName());
             }
         } else if (isUnsendable(e)) {

@@ -83,7 +83,7 @@ final class TopicGate {
         for (Topic topic : Topic.values()) {
             if (now.containsKey(topic) && !before.containsKey(topic)) {
                 LOG.warnf(
-                        "Kafka rejected a topic, so its events are buffered; create the topic or grant the ACLs listed in docs/kafka.md topic=%s reason=%s",
+                        "Kafka rejected a topic, so its events are buffered; create the topic or grant the ACLs listed in docs/install/kafka.md topic=%s reason=%s",
                         topic.kafkaName(), now.get(topic));
             } else if (before.containsKey(topic) && !now.containsKey(topic)) {
                 LOG.infof(

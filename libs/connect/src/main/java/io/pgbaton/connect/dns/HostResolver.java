@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process's cache of host names (docs/dns.md). No method performs a lookup on the calling
- * thread. Thread-safe.
+ * The process's cache of host names (docs/install/dns.md). No method performs a lookup on the
+ * calling thread. Thread-safe.
  */
 public final class HostResolver {
     private static final Duration TICK = Duration.ofMillis(250);

@@ -1,4 +1,4 @@
-/** Host name resolution that keeps working while DNS is slow or down (docs/dns.md). */
+/** Host name resolution that keeps working while DNS is slow or down (docs/install/dns.md). */
 @NullMarked
 package io.pgbaton.connect.dns;
 

@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens sessions to identified servers only (docs/failover.md, I16). The check runs on the session
- * that is returned, so that session stays with the checked server even if the address later points
- * to another one. An address is not checked if the cluster file does not declare its name as a
- * node. Thread-safe.
+ * Opens sessions to identified servers only (docs/design/failover.md, I16). The check runs on the
+ * session that is returned, so that session stays with the checked server even if the address later
+ * points to another one. An address is not checked if the cluster file does not declare its name as
+ * a node. Thread-safe.
  */
 public final class IdentifyingDialer implements NodeDialer {
 

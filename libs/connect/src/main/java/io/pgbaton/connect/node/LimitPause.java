@@ -3,7 +3,7 @@ package io.pgbaton.connect.node;
 /**
  * Recognizes a standby that has paused replay by itself, because {@code max_connections} or a
  * similar limit is lower than on its primary. Resuming that replay shuts the server down
- * (docs/failover.md, T17).
+ * (docs/design/failover.md, T17).
  */
 public final class LimitPause {
 

@@ -113,7 +113,7 @@ final class UnverifiedServers extends PgConnectionFactory {
                         new PgException(
                                 "asks for the password in clear text, which it did not before, and has"
                                         + " not proven who it is; use sslmode verify-full"
-                                        + " (docs/tls.md)",
+                                        + " (docs/install/security.md)",
                                 "FATAL",
                                 "28P01",
                                 ""));

@@ -1,4 +1,4 @@
-/** Roles and named tokens for the gateway's API (docs/access.md). */
+/** Roles and named tokens for the gateway's API (docs/install/security.md). */
 @NullMarked
 package io.pgbaton.operations.access;
 

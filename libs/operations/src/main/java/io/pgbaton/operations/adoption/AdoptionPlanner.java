@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides whether a cluster can be adopted (docs/failover.md, "Adoption"). Adoption requires
+ * Decides whether a cluster can be adopted (docs/design/failover.md, "Adoption"). Adoption requires
  * exactly one writable node from which all others stream, a single system identifier, a supported
  * PostgreSQL release, pgbaton's grants, and no node with a promise to a later epoch. Any other
  * cluster is refused, with the reasons. Performs no I/O.
@@ -150,11 +150,11 @@ public final class AdoptionPlanner {
                                     ServerVersion.OLDEST_MAJOR));
         }
         if (!f.schemaReady()) {
-            return Optional.of("schema pgbaton is missing; run grants.sql (docs/privileges.md)");
+            return Optional.of("schema pgbaton is missing; run grants.sql (docs/install/roles.md)");
         }
         if (!f.lacking().isEmpty()) {
             return Optional.of(
-                    "grants are missing (docs/privileges.md); on the primary, in database postgres,"
+                    "grants are missing (docs/install/roles.md); on the primary, in database postgres,"
                             + " run: "
                             + String.join("; ", f.lacking()));
         }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether pgbaton can resume managing a cluster whose epochs are missing or outdated in
- * etcd (docs/failover.md, "Etcd lost"). The plan is based on the nodes' own records, and uses an
- * epoch above the highest that any node knows. Performs no I/O.
+ * etcd (docs/design/failover.md, "Etcd lost"). The plan is based on the nodes' own records, and
+ * uses an epoch above the highest that any node knows. Performs no I/O.
  */
 final class EtcdLossPlanner {
 

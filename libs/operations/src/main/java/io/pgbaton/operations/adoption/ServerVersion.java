@@ -45,17 +45,17 @@ public record ServerVersion(int number) {
         List<String> warnings = new ArrayList<>();
         if (major() < 17) {
             warnings.add(
-                    "PostgreSQL %d has no failover slots: logical replication slots are lost in a failover or switchover (docs/versions.md)"
+                    "PostgreSQL %d has no failover slots: logical replication slots are lost in a failover or switchover (docs/start/support.md)"
                             .formatted(major()));
         }
         if (major() < 16) {
             warnings.add(
-                    "PostgreSQL %d cannot reserve a connection for pgbaton: a standby that has reached max_connections can block a failover, so limit the clients' connections (docs/versions.md)"
+                    "PostgreSQL %d cannot reserve a connection for pgbaton: a standby that has reached max_connections can block a failover, so limit the clients' connections (docs/start/support.md)"
                             .formatted(major()));
         }
         if (major() > NEWEST_TESTED_MAJOR) {
             warnings.add(
-                    "PostgreSQL %d is untested: this release of pgbaton supports %d to %d (docs/versions.md)"
+                    "PostgreSQL %d is untested: this release of pgbaton supports %d to %d (docs/start/support.md)"
                             .formatted(major(), OLDEST_MAJOR, NEWEST_TESTED_MAJOR));
         }
         return warnings;

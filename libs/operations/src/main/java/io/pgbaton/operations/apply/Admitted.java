@@ -204,7 +204,7 @@ public final class Admitted implements Checked {
         return roles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "%s: server certificates are not verified, so an attacker at a node's address can pose as that node; set options.sslmode (docs/tls.md)"
+                        "%s: server certificates are not verified, so an attacker at a node's address can pose as that node; set options.sslmode (docs/install/security.md)"
                                 .formatted(String.join(", ", roles)));
     }
 

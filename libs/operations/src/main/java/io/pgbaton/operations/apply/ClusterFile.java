@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster file that is to be applied. Every changed cluster file must be stored through this
  * class, because {@link #check} ensures, among other things, that the nodes which a recovery needs
- * remain declared (docs/failover.md, I3).
+ * remain declared (docs/design/failover.md, I3).
  */
 public final class ClusterFile {
 

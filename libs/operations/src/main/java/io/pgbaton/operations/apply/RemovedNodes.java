@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks whether the nodes that a new spec omits can be removed. The decider connects only to
  * declared nodes, so without a needed node it could neither manage the primary nor continue a
- * recovery (docs/failover.md, I3). Outside a recovery, a voter may be removed if n others remain;
- * the decider then drops it from the quorum rule. Performs no I/O.
+ * recovery (docs/design/failover.md, I3). Outside a recovery, a voter may be removed if n others
+ * remain; the decider then drops it from the quorum rule. Performs no I/O.
  */
 final class RemovedNodes {
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Contacts the servers at the addresses that a cluster file adds or changes, before the file is
- * stored (docs/failover.md, I16). Changes nothing. An instance is used once.
+ * stored (docs/design/failover.md, I16). Changes nothing. An instance is used once.
  */
 final class ServerCheck {
 

@@ -1,4 +1,4 @@
-/** The audit log, which records each operation and its result (docs/audit.md). */
+/** The audit log, which records each operation and its result (docs/operate/monitoring.md). */
 @NullMarked
 package io.pgbaton.operations.audit;
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the server at a node's declared address is that node (docs/failover.md,
+ * Finds out whether the server at a node's declared address is that node (docs/design/failover.md,
  * "Identifying servers"). Changes nothing on any server. Both {@code pgbaton apply} and the decider
  * use this class.
  */

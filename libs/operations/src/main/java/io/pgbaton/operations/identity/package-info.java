@@ -1,4 +1,6 @@
-/** Proves which server is which node, after an address has changed (docs/failover.md, I16). */
+/**
+ * Proves which server is which node, after an address has changed (docs/design/failover.md, I16).
+ */
 @NullMarked
 package io.pgbaton.operations.identity;
 

@@ -6,9 +6,9 @@ import io.pgbaton.cluster.store.Key;
 import java.util.Map;
 
 /**
- * The state of a cluster that is or was migrated from Patroni (docs/failover.md, "Migration"). Only
- * the decider writes it. The record outlives the migration, because the guard must be maintained,
- * and the way back needs Patroni's cluster file.
+ * The state of a cluster that is or was migrated from Patroni (docs/design/failover.md,
+ * "Migration"). Only the decider writes it. The record outlives the migration, because the guard
+ * must be maintained, and the way back needs Patroni's cluster file.
  *
  * @param target the engine that was last requested
  * @param finished whether the target manages the cluster and nothing is left to clean up

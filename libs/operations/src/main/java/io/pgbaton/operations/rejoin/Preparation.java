@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The action that a node must take before PostgreSQL starts (docs/failover.md, "Rejoin"). Performs
- * no I/O.
+ * The action that a node must take before PostgreSQL starts (docs/design/failover.md, "Rejoin").
+ * Performs no I/O.
  */
 public sealed interface Preparation {
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The action that a node must take before PostgreSQL starts, when its cluster is restored in place
- * to an earlier point in time (docs/failover.md, "Back in time"). Performs no I/O.
+ * to an earlier point in time (docs/design/failover.md, "Back in time"). Performs no I/O.
  */
 public sealed interface RestoreAction {
 

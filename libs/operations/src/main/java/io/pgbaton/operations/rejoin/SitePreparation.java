@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adjusts a node's {@link Preparation} for a cluster with two sites (docs/failover.md, "Two
+ * Adjusts a node's {@link Preparation} for a cluster with two sites (docs/design/failover.md, "Two
  * sites"). Performs no I/O.
  *
  * @param record this site's record in etcd; null if it has never been the active or standby site

@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a stopped node may start while etcd is unavailable (docs/failover.md, "Starting
- * without etcd"). Performs no I/O itself.
+ * Decides whether a stopped node may start while etcd is unavailable (docs/design/failover.md,
+ * "Starting without etcd"). Performs no I/O itself.
  *
  * @param known the topology that is stored on the node; null if there is none
  * @param isOwnSocket tests whether a recorded socket has an address of the node's host

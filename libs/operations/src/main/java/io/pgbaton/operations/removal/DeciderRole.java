@@ -15,7 +15,7 @@ import java.util.function.LongConsumer;
 
 /**
  * The decider's key, held by a removal. While the removal holds it, no coordinator can change the
- * cluster (docs/failover.md, I1).
+ * cluster (docs/design/failover.md, I1).
  */
 record DeciderRole(LeaderGuard fence, Lease lease) implements StepGuard, AutoCloseable {
 

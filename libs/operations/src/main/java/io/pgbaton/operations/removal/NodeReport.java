@@ -95,7 +95,7 @@ record NodeReport(
             return Optional.of(
                     "the control role may not set "
                             + RemovalMarker.SETTING
-                            + "; run grants.sql again on the primary (docs/privileges.md)");
+                            + "; run grants.sql again on the primary (docs/install/roles.md)");
         }
         if (!node.equals(topology.primary())) {
             return standby && SlotNames.of(topology.epoch(), node).equals(slot)

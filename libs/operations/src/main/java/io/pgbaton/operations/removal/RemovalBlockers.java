@@ -28,7 +28,7 @@ final class RemovalBlockers {
         RemovalBlockers blockers = new RemovalBlockers(keys);
         if (spec.sites() != null) {
             blockers.found.add(
-                    "the cluster has two sites; remove the second site first (docs/sites.md)");
+                    "the cluster has two sites; remove the second site first (docs/operate/sites.md)");
         }
         blockers.found.addAll(RunningOperations.find(keys, now));
         Migration migration = keys.value(Migration.key(spec.name()));

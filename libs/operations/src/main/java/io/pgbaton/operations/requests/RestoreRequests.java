@@ -35,7 +35,7 @@ public final class RestoreRequests {
 
     /** The method to use instead if Patroni manages the cluster. */
     private static final String INSTEAD =
-            "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/backups.md)";
+            "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/operate/backups.md)";
 
     private final RequestClient orders;
 

@@ -39,7 +39,7 @@ public final class RunningOperations {
             found.add("the primary is suspected to have failed, so the pools may be paused");
         }
         if (keys.value(Key.putBack(cluster)) != null) {
-            found.add("etcd's data may be outdated; recover it first (docs/etcd-lost.md)");
+            found.add("etcd's data may be outdated; recover it first (docs/operate/etcd.md)");
         }
         checkRequest(Key.switchover(cluster), "a switchover");
         checkRequest(Key.failover(cluster), "a forced failover");

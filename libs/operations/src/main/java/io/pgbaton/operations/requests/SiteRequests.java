@@ -48,7 +48,7 @@ public final class SiteRequests {
                 .orElseThrow(
                         () ->
                                 new RequestFailedException(
-                                        "the cluster file of %s has no spec.sites; see docs/sites.md for how to add a second site"
+                                        "the cluster file of %s has no spec.sites; see docs/operate/sites.md for how to add a second site"
                                                 .formatted(orders.cluster())));
     }
 
@@ -144,7 +144,7 @@ public final class SiteRequests {
     public static void refuseIfTwoSites(ClusterSpec spec, String what) {
         if (spec.sites() != null) {
             throw new RequestFailedException(
-                    "%s has two sites, but %s supports only one; remove the second site first, and add it again afterwards (docs/sites.md)"
+                    "%s has two sites, but %s supports only one; remove the second site first, and add it again afterwards (docs/operate/sites.md)"
                             .formatted(spec.name(), what));
         }
     }

@@ -24,7 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Requests a major version upgrade of a cluster, and each of its steps (docs/major-upgrade.md). */
+/**
+ * Requests a major version upgrade of a cluster, and each of its steps
+ * (docs/operate/major-upgrade.md).
+ */
 public final class UpgradeRequests {
 
     private static final long LOOK_MILLIS = 200;

@@ -190,7 +190,7 @@ class AdoptionRefusalTest {
         assertRefused(
                 plan,
                 "pg2",
-                "grants are missing (docs/privileges.md); on the primary, in database postgres,"
+                "grants are missing (docs/install/roles.md); on the primary, in database postgres,"
                         + " run: alter role c replication; grant pg_monitor to m");
     }
 
@@ -204,7 +204,7 @@ class AdoptionRefusalTest {
 
         // Then
         assertRefused(
-                plan, "pg1", "schema pgbaton is missing; run grants.sql (docs/privileges.md)");
+                plan, "pg1", "schema pgbaton is missing; run grants.sql (docs/install/roles.md)");
     }
 
     @Test

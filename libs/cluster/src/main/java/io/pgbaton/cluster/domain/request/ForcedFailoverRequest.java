@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operator's request for a forced failover, used when automatic failover is refused, and its
- * result (docs/failover.md, "Forced failover"). The operator writes it in state {@link
+ * result (docs/design/failover.md, "Forced failover"). The operator writes it in state {@link
  * State#ASKED}; the decider makes all later changes.
  *
  * @param author the operator who is responsible for the failover

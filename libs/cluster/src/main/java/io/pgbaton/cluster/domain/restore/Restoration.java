@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for an in-place point-in-time recovery (PITR) of a cluster (docs/failover.md, "Back in
- * time"). An operator writes it in state {@link State#RUNNING} and may cancel it; the decider
- * completes it. While it runs, the decider makes no other decisions for the cluster.
+ * A request for an in-place point-in-time recovery (PITR) of a cluster (docs/design/failover.md,
+ * "Back in time"). An operator writes it in state {@link State#RUNNING} and may cancel it; the
+ * decider completes it. While it runs, the decider makes no other decisions for the cluster.
  *
  * @param until the recovery target time; null to recover to the end of the WAL archive
  * @param timeline the timeline to recover along; 0 for the latest one in the repository

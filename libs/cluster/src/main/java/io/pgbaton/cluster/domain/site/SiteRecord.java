@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The state of the two sites as one site's decider has recorded it. Successor deciders and {@code
- * pgbaton node prepare} base their decisions on it (docs/failover.md, "Two sites").
+ * pgbaton node prepare} base their decisions on it (docs/design/failover.md, "Two sites").
  *
  * @param replacedIn the latest epoch of the other site that was seen while this site was active
  * @param witnesses the start time of each node's server, as of when this site last knew that it was

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request for and state of a major version upgrade (docs/failover.md, "Another major version").
- * The servers of each version form a side. The active side serves clients and is the cluster; the
- * inactive side has a copy and replicates from it. An operator requests the start, each switchover
- * or switchback, and the end. The decider does the rest.
+ * The request for and state of a major version upgrade (docs/design/failover.md, "Another major
+ * version"). The servers of each version form a side. The active side serves clients and is the
+ * cluster; the inactive side has a copy and replicates from it. An operator requests the start,
+ * each switchover or switchback, and the end. The decider does the rest.
  *
  * @param from the original major version
  * @param to the target major version
