@@ -20,6 +20,7 @@ import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
 import io.pgbaton.lab.server.Endpoints;
 import io.pgbaton.lab.server.PostgresServer;
+import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,7 @@ class QuorumLossIT {
             await().atMost(SOON).until(() -> sawItDeadForLong.size() == 3);
             assertThat(new ClusterInspector(lab.nodes()).writable()).isEmpty();
             assertThatStatusTellsIt(node);
+            assertThatTheReportHasTheNodesButNoSecret(node);
             DEAD_MEMBERS.forEach(lab::start);
         }
 
@@ -166,6 +169,13 @@ class QuorumLossIT {
                                     .contains("demotes no primary")
                                     .contains(node);
                         });
+    }
+
+    private static void assertThatTheReportHasTheNodesButNoSecret(String node) {
+        Secrets secrets = new Secrets(lab.run());
+        assertThat(LabAdoption.cli(lab, "report", "-"))
+                .contains("etcd is unavailable", "\"" + node + "\"", "io.pgbaton.topology.changed")
+                .doesNotContain(Stream.of(Role.values()).map(secrets::password).toList());
     }
 
     private static String names(PostgresServer node) throws SQLException {
