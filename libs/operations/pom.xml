@@ -49,6 +49,30 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Test fixtures that other modules' tests also use. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/pgbaton/operations/readiness/Fit.class</include>
+                <include>io/pgbaton/operations/readiness/Profile.class</include>
+                <include>io/pgbaton/operations/readiness/Profile$*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <!-- ./mvnw -Pmutation -pl events,libs/cluster,libs/http,libs/operations,libs/node,failover-coordinator verify -->

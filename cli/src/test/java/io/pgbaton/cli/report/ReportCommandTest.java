@@ -131,9 +131,6 @@ class ReportCommandTest {
                         directory.resolve("cluster.yaml"),
                         YAML.replace("-P, 4711hunter", "-P, new4711hunter"));
         assertThat(console.run("apply", "-f", next.toString())).as(console.err()).isZero();
-        assertThat(console.run("tokens", "add", "ci", "--role", "viewer"))
-                .as(console.err())
-                .isZero();
         Path file = directory.resolve("report.json");
 
         // When
