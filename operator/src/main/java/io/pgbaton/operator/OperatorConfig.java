@@ -24,7 +24,10 @@ public interface OperatorConfig {
     @WithDefault("false")
     boolean networkPolicies();
 
-    /** Returns whom that policy admits to the metrics, as a JSON array of NetworkPolicyPeers. */
+    /**
+     * Returns the clients that this policy allows to read the metrics, as a JSON array of
+     * NetworkPolicyPeers.
+     */
     @WithDefault("[]")
     String metricsFrom();
 

@@ -109,4 +109,26 @@ class DataReplacementTest {
         assertThat(directory.paths().previousData()).doesNotExist();
         assertThat(folder.resolve("data.pgbaton-before-2")).isDirectory();
     }
+
+    @Test
+    void shouldStartFromEmptyDirectoriesAndStageTheOutputOfAnUpgrade() throws IOException {
+        // Given: an earlier run has left files
+        DataReplacement replacement = directory.replacement();
+        for (Path left : List.of(directory.paths().staging(), directory.paths().upgradeOutput())) {
+            Files.createFile(Files.createDirectory(left).resolve("left"));
+        }
+
+        // When
+        Path copy = Files.createDirectory(replacement.clearStagingDirectory());
+        Files.writeString(copy.resolve("PG_VERSION"), "17");
+        Path output = Files.createDirectory(replacement.clearUpgradeOutputDirectory());
+        Files.writeString(output.resolve("PG_VERSION"), "18");
+        replacement.replaceStagingWithUpgradeOutput();
+
+        // Then
+        assertThat(copy.resolve("PG_VERSION")).hasContent("18");
+        assertThat(output).doesNotExist();
+        assertThat(data.resolve("PG_VERSION")).hasContent("17");
+        assertThat(replacement.freeBytes()).isPositive();
+    }
 }

@@ -124,6 +124,31 @@ class EtcdOutageTest {
         assertThat(rejoined.get(StartOverride.SETTING)).isEqualTo("own");
     }
 
+    @Test
+    void shouldForbidAStartWithoutData() {
+        // Given
+        DataDirectory missing = new DataDirectory(folder.resolve("data"));
+
+        // When, Then
+        assertThat(new EtcdOutage("pg2", missing, new PostgresTools(null)).decide().result())
+                .isEqualTo(Result.FORBIDDEN);
+    }
+
+    @Test
+    void shouldKeepTheFirstReasonToWaitForEtcd() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("127.0.0.1");
+
+        // When
+        EtcdOutage.requireEtcd(directory, "first");
+        EtcdOutage.requireEtcd(directory, "second");
+
+        // Then
+        assertThat(DataFiles.readAutoConf(directory.data()).text())
+                .contains("first")
+                .doesNotContain("second");
+    }
+
     private static Result allowStart(DataDirectory directory) {
         return new StartPermission("pg2", directory.data(), null)
                 .grant("ann", "it's \"Zoë's\" \\ rack", Samples.NOW)

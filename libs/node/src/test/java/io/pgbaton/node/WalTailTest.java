@@ -67,6 +67,55 @@ class WalTailTest {
         assertThat(wal).isDirectoryNotContaining("glob:**.past-fork");
     }
 
+    @Test
+    void shouldSetAsideAWholeSegmentThatBeginsAtTheFork() throws IOException {
+        // Given
+        Files.write(file(1, 2), segment(2).array());
+        Files.write(file(1, 3), segment(3).array());
+
+        // When
+        boolean found = new WalTail(wal).cut(1, new Lsn(3L * SIZE));
+
+        // Then
+        assertThat(found).isTrue();
+        assertThat(file(1, 3)).doesNotExist();
+        assertThat(Path.of(file(1, 3) + ".past-fork")).hasBinaryContent(segment(3).array());
+        assertThat(file(1, 2)).hasBinaryContent(segment(2).array());
+    }
+
+    @Test
+    void shouldFindTheForkBeyondTheFirstFourGigabytes() throws IOException {
+        // Given
+        Path segment = wal.resolve("000000010000000100000003");
+        Files.write(segment, segment(4096 + 3).array());
+
+        // When, Then
+        assertThat(new WalTail(wal).cut(1, new Lsn(1L << 32))).isTrue();
+        assertThat(segment).doesNotExist();
+    }
+
+    /** The link of such a record is in the next segment. */
+    @ParameterizedTest
+    @CsvSource({"114, true", "0, false"})
+    void shouldJudgeARecordAtTheEndOfASegmentByItsLength(int length, boolean found)
+            throws IOException {
+        // Given
+        Files.write(file(1, 3), segment(3).putInt(SIZE - 8, length).array());
+
+        // When, Then
+        assertThat(new WalTail(wal).cut(1, new Lsn(4L * SIZE - 8))).isEqualTo(found);
+    }
+
+    @Test
+    void shouldNotTakeARecordThatLinksToItselfForWal() throws IOException {
+        // Given
+        Files.write(
+                file(1, 3), segment(3).putInt(1000, 114).putLong(1008, 3L * SIZE + 1000).array());
+
+        // When, Then
+        assertThat(new WalTail(wal).cut(1, new Lsn(3L * SIZE + 1000))).isFalse();
+    }
+
     /** Returns a segment that contains only the page headers of this segment number. */
     private static ByteBuffer segment(long number) {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE).order(ByteOrder.nativeOrder());

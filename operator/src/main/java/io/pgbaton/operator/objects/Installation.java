@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param architecture the processor architecture of the images; empty if they run on any host
  * @param etcd the URLs of the etcd members
  * @param networkPolicies whether each cluster gets a NetworkPolicy
- * @param metricsFrom whom that policy admits to the metrics
+ * @param metricsFrom the clients that this policy allows to read the metrics
  */
 public record Installation(
         String namespace,
