@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# kubernetes.sh CHECKOUT test [TESTS] | demo [--keep]: starts a Kubernetes cluster of three nodes with pgbaton's images, runs the
+# kubernetes.sh CHECKOUT test [TESTS | --from COMMIT] | demo [--keep]: starts a Kubernetes cluster of three nodes with pgbaton's images, runs the
 # tests or the demo on it, and removes it. TESTS selects tests, as Maven's -Dtest does.
 set -euo pipefail
 here=$1 action=$2
@@ -15,11 +15,22 @@ shift 2
 
 kube=$here/lab/kubernetes/kube
 work=$here/target/kubernetes
+earlier_images=()
 all_tests=KubernetesPodsTest,NodeFailureTest,RealClusterTest,EtcdUpgradeTest,PatroniClusterTest,OperatorFailoverIT,OperatorTest,ThreeNodeOverlayTest
+
+# build_earlier COMMIT: builds the images of an earlier version, for the test of the upgrade.
+build_earlier() {
+    local clone=$here/target/upgrade/$1
+    [[ -d $clone ]] || git clone --quiet --no-checkout "$here" "$clone"
+    git -C "$clone" checkout --quiet --detach "$1"
+    "$clone/pgbaton" images
+    export PGBATON_TEST_EARLIER_CHART=$clone/k8s/chart
+    earlier_images=("$clone/target/images/pgbaton-images.tar")
+}
 
 start_cluster() {
     "$kube" install
-    local archives=("$here/target/images/pgbaton-images.tar")
+    local archives=("${earlier_images[@]}" "$here/target/images/pgbaton-images.tar")
     if [[ $action == test ]]; then
         "$here/pgbaton" images --with-test-images
         archives+=("$here/target/images/test-images.tar")
@@ -76,6 +87,13 @@ test:0: | test:1:[A-Z]*)
     start_cluster
     run_tests "${1-$all_tests}"
     ;;
+test:2:--from)
+    git -C "$here" cat-file -e "$2:k8s/chart" 2>/dev/null || die "--from $2: this is not a commit that has the Helm chart." "Name one from 0291604c on."
+    long_chosen=()
+    build_earlier "$2"
+    start_cluster
+    run_tests ChartUpgradeTest
+    ;;
 demo:0:)
     start_cluster
     run_demo
@@ -88,7 +106,7 @@ demo:1:--keep)
     ;;
 *)
     if [[ $action == test ]]; then
-        usage="usage: ./pgbaton test kubernetes [TESTS]    TESTS: one or more of $all_tests"
+        usage="usage: ./pgbaton test kubernetes [TESTS | --from COMMIT]    TESTS: one or more of $all_tests"
     else
         usage="usage: ./pgbaton demo --kubernetes [--keep]"
     fi

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
 import io.pgbaton.lab.host.Commands;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** The Helm release of the control plane, on the test cluster. */
@@ -17,9 +18,14 @@ final class ChartRelease {
      * are ready.
      */
     static void helm(String action, String... options) {
+        helm(Path.of("../k8s/chart"), action, options);
+    }
+
+    /** Does the same with another chart, such as that of an earlier version. */
+    static void helm(Path chart, String action, String... options) {
         run(
                 Stream.concat(
-                        Stream.of(action, "pgbaton", "../k8s/chart", "--create-namespace"),
+                        Stream.of(action, "pgbaton", chart.toString(), "--create-namespace"),
                         Stream.of(options)));
         SYSTEM.awaitRollouts();
     }

@@ -1,0 +1,71 @@
+package io.pgbaton.lab.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
+/**
+ * Upgrades the chart and the images of an earlier version to this one while clients write. {@code
+ * ./pgbaton test kubernetes --from COMMIT} builds that version and runs this class.
+ */
+@EnabledIfEnvironmentVariable(named = ChartUpgradeTest.EARLIER_CHART, matches = ".+")
+class ChartUpgradeTest {
+
+    static final String EARLIER_CHART = "PGBATON_TEST_EARLIER_CHART";
+
+    private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
+
+    @AfterAll
+    static void uninstall() {
+        ResourceCluster.deleteNamespaces("shop");
+        ChartRelease.uninstall();
+    }
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // Every pod is replaced, one at a time.
+    void shouldReplaceEveryPodWithoutAFailedStatement() {
+        // Given
+        ChartRelease.helm(Path.of(System.getenv(EARLIER_CHART)), "install");
+        ResourceCluster.createNamespaces("shop");
+        ORDERS.create("database: orders");
+        ORDERS.awaitCondition("Healthy", "True");
+        List<String> earlier = images();
+        String password = ORDERS.secret("app", "password");
+        ResourceClients clients = new ResourceClients(ORDERS);
+        clients.start();
+        Map<String, String> pods = ORDERS.podUids();
+        Instant began = Instant.now();
+
+        // When
+        ChartRelease.helm("upgrade");
+        ORDERS.awaitCondition("RestartPending", "True");
+        ORDERS.awaitCondition("Healthy", "True");
+        assertThat(ORDERS.podUids()).as("the pods after helm upgrade").isEqualTo(pods);
+        ORDERS.kubectl().run("annotate", "batoncluster", "orders", "pgbaton.io/restart=now");
+        ResourceCluster.await(
+                "all pods to be replaced", () -> images().stream().noneMatch(earlier::contains));
+        ORDERS.awaitSettled();
+
+        // Then
+        clients.assertUnharmedSince(began);
+        assertThat(ORDERS.secret("app", "password")).isEqualTo(password);
+        assertThat(ORDERS.timeline()).as("the timeline after the switchover").isGreaterThan(1);
+        clients.stop();
+    }
+
+    private static List<String> images() {
+        return ORDERS.kubectl().list("pods", ORDERS.selector()).stream()
+                .flatMap(pod -> pod.at("/spec/containers").findValues("image").stream())
+                .map(JsonNode::asText)
+                .toList();
+    }
+}
