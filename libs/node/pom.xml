@@ -48,18 +48,13 @@
                 <param>io.pgbaton.node.DataOwner*</param>
                 <param>io.pgbaton.node.HeldData*</param>
                 <param>io.pgbaton.node.NodePreparation*</param>
-                <param>io.pgbaton.node.NodeRejoin*</param>
-                <param>io.pgbaton.node.OldPrimaryData*</param>
                 <param>io.pgbaton.node.PostgresTools*</param>
                 <param>io.pgbaton.node.PreparationLoop*</param>
                 <param>io.pgbaton.node.ProgressReporter*</param>
                 <param>io.pgbaton.node.RestorationReport*</param>
                 <param>io.pgbaton.node.RestoreStep*</param>
                 <param>io.pgbaton.node.RestoredData*</param>
-                <param>io.pgbaton.node.RewindTimelines*</param>
-                <param>io.pgbaton.node.SeparateConfiguration*</param>
                 <param>io.pgbaton.node.SitePreparationSteps*</param>
-                <param>io.pgbaton.node.StandbyLimits*</param>
                 <param>io.pgbaton.node.StartParameters*</param>
                 <param>io.pgbaton.node.StartTrial*</param>
                 <param>io.pgbaton.node.UpgradeStep*</param>

@@ -62,11 +62,7 @@ class BaseBackupTest {
                 folder.resolve("copy"), Volumes.NONE, spec.nodeOrThrow("pg2"), spec);
     }
 
-    private void program(String does) throws IOException {
-        Path file = folder.resolve("pg_basebackup");
-        Files.writeString(file, "#!/bin/sh\n" + does + "\n");
-        if (!file.toFile().setExecutable(true)) {
-            throw new IOException("cannot make " + file + " executable");
-        }
+    private void program(String does) {
+        new ScriptedPrograms(folder).define("pg_basebackup", does);
     }
 }

@@ -69,9 +69,7 @@ class EtcdOutageTest {
     @Test
     void shouldGiveUpOnANodeThatNeverAnswersTheQuery() throws IOException {
         // Given
-        Path psql =
-                Files.writeString(folder.resolve("psql"), "#!/bin/sh\nexec tail -f /dev/null\n");
-        assertThat(psql.toFile().setExecutable(true)).isTrue();
+        new ScriptedPrograms(folder).define("psql", "exec tail -f /dev/null");
 
         // When
         Optional<String> answer =

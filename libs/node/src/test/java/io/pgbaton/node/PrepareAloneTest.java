@@ -36,18 +36,16 @@ class PrepareAloneTest {
     @Test
     void shouldLeaveTheDataToAServerThatWasStartedMeanwhile() throws IOException {
         // Given
-        Path bin = Files.createDirectory(folder.resolve("bin"));
-        Path psql = bin.resolve("psql");
-        Files.writeString(
-                psql,
-                """
-                #!/bin/sh
-                cd '%s'
+        Path bin = folder.resolve("bin");
+        new ScriptedPrograms(bin)
+                .define(
+                        "psql",
+                        """
+                cd '%s' || exit
                 tail --pid=%d -f /dev/null >/dev/null 2>&1 &
                 echo $! >postmaster.pid
                 """
-                        .formatted(data, ProcessHandle.current().pid()));
-        assertThat(psql.toFile().setExecutable(true)).isTrue();
+                                .formatted(data, ProcessHandle.current().pid()));
 
         // When
         int exit = host.prepare(new PrepareOptions("pg1", data, bin, true, false));

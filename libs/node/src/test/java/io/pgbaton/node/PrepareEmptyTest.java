@@ -143,10 +143,8 @@ class PrepareEmptyTest {
         }
     }
 
-    private void program(String name, String script) throws IOException {
-        Path file = Files.createDirectories(folder.resolve("bin")).resolve(name);
-        Files.writeString(file, "#!/bin/sh\n" + script + "\n");
-        assertThat(file.toFile().setExecutable(true)).isTrue();
+    private void program(String name, String script) {
+        new ScriptedPrograms(folder.resolve("bin")).define(name, script);
     }
 
     private int prepare(String node) {

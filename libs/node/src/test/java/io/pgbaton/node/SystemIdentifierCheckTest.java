@@ -61,10 +61,7 @@ class SystemIdentifierCheckTest {
                 .check("pg1", data, spec.nodeOrThrow("pg2"), spec);
     }
 
-    private void program(String name, String does) throws IOException {
-        Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + does + "\n");
-        if (!file.toFile().setExecutable(true)) {
-            throw new IOException("cannot make " + file + " executable");
-        }
+    private void program(String name, String does) {
+        new ScriptedPrograms(folder).define(name, does);
     }
 }
