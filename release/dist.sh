@@ -57,7 +57,7 @@ native_sources() {
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do
             [[ -s $file ]] || die "Quarkus did not write $file." "If Quarkus was upgraded, update native_sources in release/dist.sh."
         done
-        for option in -march=compatibility -J-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1; do
+        for option in -march=compatibility -R:MaxHeapSize=256m -J-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1; do
             grep -qF -- "$option" "$service/target/native-sources/native-image.args" ||
                 die "$service would be built without $option." "Check the profile 'native' in pom.xml."
         done
