@@ -24,6 +24,10 @@ class ChartUpgradeTest {
 
     private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
 
+    /** The command in docs/operate/upgrade.md. */
+    private static final String GRANTS =
+            "sed 's/${control}/pgbaton/g; s/${monitor}/pgbaton_monitor/g; s/${replication}/pgbaton_repl/g' /opt/pgbaton/grants{,-backup}.sql | psql -v ON_ERROR_STOP=1";
+
     @AfterAll
     static void uninstall() {
         ResourceCluster.deleteNamespaces("shop");
@@ -54,6 +58,8 @@ class ChartUpgradeTest {
         ResourceCluster.await(
                 "all pods to be replaced", () -> images().stream().noneMatch(earlier::contains));
         ORDERS.awaitSettled();
+        ORDERS.kubectl()
+                .run("exec", ORDERS.primary(), "-c", "postgres", "--", "bash", "-c", GRANTS);
 
         // Then
         clients.assertUnharmedSince(began);
