@@ -152,7 +152,7 @@ final class FencedKeys {
                 if (attempt == ATTEMPTS) {
                     throw e;
                 }
-                Wait.sleep(Duration.ofMillis(20));
+                Wait.beforeRetry(Duration.ofMillis(20));
                 continue;
             }
             if (revision.isPresent()) {
@@ -180,7 +180,7 @@ final class FencedKeys {
                 load();
                 break;
             } catch (StoreUnavailable e) {
-                Wait.sleep(Duration.ofMillis(20));
+                Wait.beforeRetry(Duration.ofMillis(20));
             }
         }
         for (Change<?> change : changesUnderPrefix(changes)) {

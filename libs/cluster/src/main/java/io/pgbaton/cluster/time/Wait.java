@@ -2,6 +2,7 @@ package io.pgbaton.cluster.time;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -69,6 +70,14 @@ public final class Wait {
             step.run();
             sleep(pause);
         }
+    }
+
+    /**
+     * Pauses before a retry within a recovery step. Unlike a sleep, the pause ends early if the
+     * thread was unparked, which is how the failover model skips it.
+     */
+    public static void beforeRetry(Duration time) {
+        LockSupport.parkNanos(time.toNanos());
     }
 
     /** Sleeps, and returns false if the thread was interrupted. */

@@ -194,7 +194,7 @@ public final class ControlSession implements AutoCloseable {
                         null,
                         address + ": timed out waiting for another control session to terminate");
             }
-            Wait.sleep(Duration.ofMillis(1));
+            Wait.beforeRetry(Duration.ofMillis(1));
         }
     }
 
