@@ -9,6 +9,7 @@ import io.pgbaton.lab.chaos.RoundResult.Outcome;
 import io.pgbaton.lab.chaos.RoundResult.Struck;
 import io.pgbaton.lab.chaos.fault.ClusterRoles;
 import io.pgbaton.lab.chaos.fault.Fault;
+import io.pgbaton.lab.chaos.fault.FaultKind;
 import io.pgbaton.lab.chaos.fault.Faults;
 import io.pgbaton.lab.chaos.fault.PendingStarts;
 import io.pgbaton.lab.chaos.fault.PlannedFault;
@@ -196,7 +197,14 @@ final class Round {
     }
 
     private void checkNeedlessFailover(Topology before, Topology after) {
+        // The last etcd member can still accept the journal for the killed primary, and commit it
+        // once the others are back. The next decider then re-adopts the primary.
+        boolean readopted =
+                before.primary().equals(after.primary())
+                        && planned.stream()
+                                .anyMatch(fault -> fault.kind() == FaultKind.RESTART_WITHOUT_ETCD);
         if (!before.epoch().equals(after.epoch())
+                && !readopted
                 && planned.stream().noneMatch(fault -> fault.kind().mayMove())) {
             violations.add(
                     new Violation(
