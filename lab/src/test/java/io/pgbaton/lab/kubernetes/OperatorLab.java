@@ -6,12 +6,14 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.host.Commands;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -90,19 +92,28 @@ final class OperatorLab implements AutoCloseable {
                 "KUBECONFIG",
                 api.kubeconfig("operator", system.run("create", "token", "operator").strip())
                         .toString());
-        operator =
-                api.run(
-                        "operator",
-                        environment,
-                        Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                        "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djava.io.tmpdir=" + ApiServer.DIRECTORY,
-                        "-jar",
-                        Path.of("../operator/target/quarkus-app/quarkus-run.jar")
-                                .toAbsolutePath()
-                                .toString());
+        operator = api.run("operator", environment, operatorCommand());
+    }
+
+    /** Like the other labs, this one prefers a native executable that is newer than the jar. */
+    private static String[] operatorCommand() {
+        File target = new File("../operator/target").getAbsoluteFile();
+        File jar = new File(target, "quarkus-app/quarkus-run.jar");
+        String temporary = "-Djava.io.tmpdir=" + ApiServer.DIRECTORY;
+        for (File built : Objects.requireNonNull(target.listFiles(), "the operator is not built")) {
+            if (built.getName().endsWith("-runner") && built.lastModified() > jar.lastModified()) {
+                return new String[] {built.getPath(), temporary};
+            }
+        }
+        return new String[] {
+            Path.of(System.getProperty("java.home"), "bin/java").toString(),
+            "-Xmx128m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            temporary,
+            "-jar",
+            jar.getPath()
+        };
     }
 
     void stopOperator() {
