@@ -31,7 +31,7 @@ kind: ClusterRole
 metadata:
   name: pgbaton-operator
 rules:
-  - { apiGroups: [""], resources: [secrets], verbs: [get, create, update, delete] }
+  - { apiGroups: [""], resources: [secrets], verbs: [get, create, update, patch, delete] }
   - { apiGroups: [""], resources: [configmaps], verbs: [get, create, patch, delete] }
   - { apiGroups: [""], resources: [services], verbs: [get, list, create, patch, delete] }
   - { apiGroups: [""], resources: [serviceaccounts], verbs: [get] }

@@ -10,6 +10,30 @@ import org.junit.jupiter.api.Test;
 abstract class OperatorSecretsTest extends OperatorApiFixture {
 
     @Test
+    @Order(0)
+    void shouldUpdateTheAnnotationsOfAnEarlierVersionsObjectsWithTheChartsPermissions() {
+        // Given: version 0.5.0 does not protect these objects from ArgoCD's pruning
+        String[] annotations = {
+            "get",
+            "secret/orders-passwords",
+            "persistentvolumeclaim/data-orders-0",
+            "--output=jsonpath={.items[*].metadata.annotations.argocd\\.argoproj\\.io/sync-options}"
+        };
+        LAB.stopOperator();
+        ORDERS.kubectl()
+                .run("annotate", "secrets,pvc", "--all", "argocd.argoproj.io/sync-options-");
+
+        // When
+        LAB.startOperator();
+
+        // Then
+        ResourceCluster.await(
+                "the annotations",
+                () -> ORDERS.kubectl().run(annotations).matches("(Prune=\\S+\\s*){2}"));
+        ORDERS.awaitCondition("Accepted", "True");
+    }
+
+    @Test
     @Order(1)
     void shouldRestoreCertificatesAndSharedPasswordsEvenWhileAnEditIsRefused() {
         // Given
