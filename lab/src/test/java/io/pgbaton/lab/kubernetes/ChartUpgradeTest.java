@@ -36,7 +36,7 @@ class ChartUpgradeTest {
 
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // Every pod is replaced, one at a time.
-    void shouldReplaceEveryPodWithoutAFailedStatement() {
+    void shouldReplaceEveryPodAndDisconnectClientsOnlyWithTheirPool() {
         // Given
         ChartRelease.helm(Path.of(System.getenv(EARLIER_CHART)), "install");
         ResourceCluster.createNamespaces("shop");
@@ -54,6 +54,7 @@ class ChartUpgradeTest {
         ORDERS.awaitCondition("RestartPending", "True");
         ORDERS.awaitCondition("Healthy", "True");
         assertThat(ORDERS.podUids()).as("the pods after helm upgrade").isEqualTo(pods);
+        clients.assertUnharmedSince(began);
         ORDERS.kubectl().run("annotate", "batoncluster", "orders", "pgbaton.io/restart=now");
         ResourceCluster.await(
                 "all pods to be replaced", () -> images().stream().noneMatch(earlier::contains));
@@ -61,11 +62,22 @@ class ChartUpgradeTest {
         ORDERS.kubectl()
                 .run("exec", ORDERS.primary(), "-c", "postgres", "--", "bash", "-c", GRANTS);
 
-        // Then
-        clients.assertUnharmedSince(began);
+        // Then: the pool is replaced last, after the switchover
+        Instant nodesReplaced = lastCreatedNode();
+        clients.logs().awaitWrites(clients.logs().pods());
+        assertThat(clients.logs().failedSince(began))
+                .allMatch(write -> write.at().isAfter(nodesReplaced));
+        clients.assertNothingLost();
         assertThat(ORDERS.secret("app", "password")).isEqualTo(password);
         assertThat(ORDERS.timeline()).as("the timeline after the switchover").isGreaterThan(1);
         clients.stop();
+    }
+
+    private static Instant lastCreatedNode() {
+        return ORDERS.kubectl().list("pods", ORDERS.selector() + ",pgbaton.io/role").stream()
+                .map(pod -> Instant.parse(pod.at("/metadata/creationTimestamp").asText()))
+                .max(Instant::compareTo)
+                .orElseThrow();
     }
 
     private static List<String> images() {
