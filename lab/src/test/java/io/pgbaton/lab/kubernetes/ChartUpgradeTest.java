@@ -3,8 +3,11 @@ package io.pgbaton.lab.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.pgbaton.lab.kubernetes.Clients.Write;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,26 @@ class ChartUpgradeTest {
 
     private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
 
+    /** Has the CPU request of k8s/orders.yaml. */
+    private static final String RESOURCE =
+            """
+            apiVersion: pgbaton.io/v1alpha1
+            kind: BatonCluster
+            metadata: { name: orders }
+            spec: { database: orders, pools: 1, storage: { size: 1Gi }, resources: { cpu: 250m } }
+            """;
+
+    /** The upgrade step in CHANGELOG.md, for a PgBouncer of version 0.5.0. */
+    private static final String MORE_CPU =
+            "spec: {containers: [{name: pgbouncer, resources: {requests: {cpu: 200m}}}]}";
+
+    /** What psql reports when the only pool stops. */
+    private static final String POOL_STOPPED =
+            ".*(server shutting down|SSL SYSCALL error: EOF|Connection refused).*";
+
+    /** Until the pool has restarted, some logins get no answer instead of a refusal. */
+    private static final String POOL_DOWN = POOL_STOPPED + "|.*timeout expired";
+
     /** The command in docs/operate/upgrade.md. */
     private static final String GRANTS =
             "sed 's/${control}/pgbaton/g; s/${monitor}/pgbaton_monitor/g; s/${replication}/pgbaton_repl/g' /opt/pgbaton/grants{,-backup}.sql | psql -v ON_ERROR_STOP=1";
@@ -40,7 +63,7 @@ class ChartUpgradeTest {
         // Given
         ChartRelease.helm(Path.of(System.getenv(EARLIER_CHART)), "install");
         ResourceCluster.createNamespaces("shop");
-        ORDERS.create("database: orders");
+        ORDERS.apply(RESOURCE);
         ORDERS.awaitCondition("Healthy", "True");
         List<String> earlier = images();
         String password = ORDERS.secret("app", "password");
@@ -50,6 +73,8 @@ class ChartUpgradeTest {
         Instant began = Instant.now();
 
         // When
+        ORDERS.kubectl()
+                .run("patch", "pod", "orders-pool-0", "--subresource=resize", "-p", MORE_CPU);
         ChartRelease.helm("upgrade");
         ORDERS.awaitCondition("RestartPending", "True");
         ORDERS.awaitCondition("Healthy", "True");
@@ -65,9 +90,12 @@ class ChartUpgradeTest {
         // Then: the pool is replaced last, after the switchover
         Instant nodesReplaced = lastCreatedNode();
         clients.logs().awaitWrites(clients.logs().pods());
-        assertThat(clients.logs().failedSince(began))
-                .allMatch(write -> write.at().isAfter(nodesReplaced));
         clients.assertNothingLost();
+        List<Write> failed = clients.logs().failedSince(began);
+        Write first = Collections.min(failed, Comparator.comparing(Write::at));
+        assertThat(first.at()).isAfter(nodesReplaced);
+        assertThat(first.detail()).matches(POOL_STOPPED);
+        assertThat(failed).allMatch(write -> write.detail().matches(POOL_DOWN));
         assertThat(ORDERS.secret("app", "password")).isEqualTo(password);
         assertThat(ORDERS.timeline()).as("the timeline after the switchover").isGreaterThan(1);
         clients.stop();
