@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdOutageTest {
 
@@ -147,6 +149,54 @@ class EtcdOutageTest {
                 .doesNotContain("second");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1|127.0.0.3 5432||7||t|3, ALLOWED",
+        "1|127.0.0.3 5432||7|00000004|t|4, FORBIDDEN",
+        "1|127.0.0.3 5432||7, UNPROVEN"
+    })
+    void shouldStartAPrimaryOnlyIfItsStandbyConfirmsTheEpoch(String response, Result result)
+            throws IOException {
+        // Given
+        DataDirectory directory = primaryWithOneStandby();
+        Path bin = folder.resolve("bin");
+        new ScriptedPrograms(bin).define("psql", "echo '" + response + "'");
+
+        // When, Then
+        assertThat(new EtcdOutage("pg2", directory, new PostgresTools(bin)).decide().result())
+                .isEqualTo(result);
+    }
+
+    @Test
+    void shouldNotChangeTheSettingsOfARunningServer() throws IOException {
+        // Given
+        DataDirectory directory = standbyAt("127.0.0.1");
+        String before = DataFiles.readAutoConf(directory.data()).text();
+        Process server = new ProcessBuilder("cat").directory(directory.data().toFile()).start();
+        try {
+            Files.writeString(directory.data().resolve("postmaster.pid"), server.pid() + "\n");
+
+            // When, Then
+            assertThatThrownBy(() -> EtcdOutage.requireEtcd(directory, "a restore is in progress"))
+                    .hasMessageContaining("a server is running");
+            assertThatThrownBy(() -> allowStart(directory))
+                    .hasMessageContaining("a server is running");
+            assertThat(DataFiles.readAutoConf(directory.data()).text()).isEqualTo(before);
+        } finally {
+            server.destroy();
+        }
+    }
+
+    @Test
+    void shouldRefuseAnOverrideForWhatIsNotADataDirectory() throws IOException {
+        // Given
+        Files.createFile(folder.resolve("notes.txt"));
+
+        // When, Then
+        assertThatThrownBy(() -> allowStart(new DataDirectory(folder)))
+                .hasMessageContaining("it is not a data directory");
+    }
+
     private static Result allowStart(DataDirectory directory) {
         return new StartPermission("pg2", directory.data(), null)
                 .grant("ann", "it's \"Zoë's\" \\ rack", Samples.NOW)
@@ -156,6 +206,23 @@ class EtcdOutageTest {
     private boolean mayStart(DataDirectory directory, Duration later) {
         return new EtcdOutage("pg2", directory, new PostgresTools(null))
                 .mayStart("no etcd", Samples.NOW.plus(later), told::add);
+    }
+
+    private DataDirectory primaryWithOneStandby() throws IOException {
+        DataDirectory directory = standbyAt("127.0.0.1");
+        Path data = directory.data();
+        Files.delete(data.resolve("standby.signal"));
+        Files.createDirectories(data.resolve("pg_replslot/pgbaton_3_pg3"));
+        AutoConf conf = DataFiles.readAutoConf(data);
+        conf.set("synchronous_standby_names", "ANY 1 (\"pg3\")");
+        Map<String, LocalTopology.Address> nodes =
+                Map.of(
+                        "pg2", new LocalTopology.Address("127.0.0.1 5432", ""),
+                        "pg3", new LocalTopology.Address("127.0.0.3 5432", ""));
+        conf.setJson(
+                LocalTopology.SETTING, new LocalTopology(new Epoch(3), "pg2", "7", nodes, null));
+        DataFiles.replaceAutoConf(data, conf);
+        return directory;
     }
 
     private DataDirectory standbyAt(String address) throws IOException {

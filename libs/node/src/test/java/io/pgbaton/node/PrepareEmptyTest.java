@@ -2,6 +2,7 @@ package io.pgbaton.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Samples;
 import io.pgbaton.cluster.store.StoredSpec;
@@ -75,6 +76,22 @@ class PrepareEmptyTest {
         assertThat(exit).isEqualTo(1);
         assertThat(host.messages()).contains("the base backup of pg2 failed", "is unchanged");
         assertThat(files()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldReserveTheWalBeforeTheBackupAndRecordTheClone() {
+        // Given
+        program("psql", "echo \"$*\" >>calls; echo 7");
+        program("pg_basebackup", "grep -q '_2_pg3 PHYSICAL RESERVE_WAL' calls || exit\n" + BACKUP);
+
+        // When
+        int exit = prepare("pg3");
+
+        // Then
+        assertThat(exit).as(host.messages()).isZero();
+        assertThat(host.messages())
+                .contains("taking a base backup of pg2", "; starts as a standby of pg2");
+        assertThat(host.store.value(Key.rejoin("orders", new Epoch(2), "pg3"))).isNotNull();
     }
 
     @Test
