@@ -2,6 +2,8 @@ package io.pgbaton.cluster.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +28,20 @@ class SynchronousNamesTest {
         // Then
         assertThat(read.needed()).isEqualTo(needed);
         assertThat(String.join(";", read.names())).isEqualTo(names);
+    }
+
+    @Test
+    void shouldMatchAStandbyIgnoringCaseOrByTheAsterisk() {
+        // When, Then
+        assertThat(SynchronousNames.parse("DB2").counts("db2")).isTrue();
+        assertThat(SynchronousNames.parse("DB2").counts("db3")).isFalse();
+        assertThat(SynchronousNames.parse("DB2, *").counts("db3")).isTrue();
+    }
+
+    @Test
+    void shouldListTheNamedStandbysThatAreAbsent() {
+        // When, Then
+        assertThat(SynchronousNames.parse("DB2, db3, *").namesExcept(List.of("db2")))
+                .containsExactly("db3");
     }
 }
