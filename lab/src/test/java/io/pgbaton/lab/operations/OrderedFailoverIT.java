@@ -16,6 +16,7 @@ import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,13 +111,14 @@ class OrderedFailoverIT {
         assertThat(ADOPTED.writable()).isEmpty();
 
         // When
-        CompletableFuture<String> told = CompletableFuture.supplyAsync(() -> order());
-        await().atMost(SOON)
-                .until(
-                        () ->
-                                etcd.get(Key.recovery(LabClusterFile.CLUSTER))
-                                        .filter(j -> j.phase() == RecoveryPhase.SEALING)
-                                        .isPresent());
+        CompletableFuture<String> told =
+                CompletableFuture.supplyAsync(() -> order(), Thread::startVirtualThread);
+        Await.until(
+                () -> "the promotion; the status is:\n" + LabAdoption.status(lab),
+                SOON,
+                Duration.ofMillis(100),
+                () -> told.isDone() || isSealing());
+        assertThat(told).as("the command, which must wait for a standby").isNotDone();
         lab.start(missing);
 
         // Then
@@ -159,6 +161,12 @@ class OrderedFailoverIT {
                                 LabClusterFile.CLUSTER));
         words.addAll(List.of(more));
         return LabAdoption.cli(lab, words.toArray(String[]::new));
+    }
+
+    private static boolean isSealing() {
+        return etcd.get(Key.recovery(LabClusterFile.CLUSTER))
+                .filter(journal -> journal.phase() == RecoveryPhase.SEALING)
+                .isPresent();
     }
 
     private static void awaitRefusal(String veto) {
