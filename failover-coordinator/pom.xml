@@ -103,7 +103,7 @@
 
   <profiles>
     <profile>
-      <!-- ./mvnw -Pmutation -pl events,libs/cluster,libs/http,libs/operations,libs/node,failover-coordinator verify -->
+      <!-- CONTRIBUTING.md has the command that runs the mutation tests. -->
       <id>mutation</id>
       <properties>
         <!-- Set -Dmutation.classes=... to mutate only some of the classes. -->
