@@ -19,6 +19,7 @@ public final class Fit {
     private List<String> flaws = List.of();
     private boolean reloads = true;
     private boolean inRecovery;
+    private boolean rewindable = true;
     private NodeFitness.Grants grants = new NodeFitness.Grants(true, List.of(), List.of());
     private List<String> weak = List.of();
     private NodeFitness.Logins logins = new NodeFitness.Logins(List.of(), List.of());
@@ -80,6 +81,11 @@ public final class Fit {
         return this;
     }
 
+    Fit notRewindable() {
+        rewindable = false;
+        return this;
+    }
+
     Fit weak(String... whose) {
         weak = List.of(whose);
         return this;
@@ -116,7 +122,7 @@ public final class Fit {
                 InetAddress.ofLiteral("10.0.0." + number),
                 inRecovery,
                 grants,
-                true,
+                rewindable,
                 new ServerSettings(new TreeMap<>(settings), flaws, reloads),
                 hba,
                 new ArrayList<>(weak),

@@ -7,6 +7,7 @@ import io.pgbaton.operations.readiness.HbaRules.Rule;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -126,6 +127,43 @@ class HbaRulesTest {
 
         // Then
         assertThat(let).isEqualTo(lets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "local, SOCKET",
+        "host, PLAIN TLS GSS",
+        "hostssl, TLS",
+        "hostnossl, PLAIN GSS",
+        "hostgssenc, GSS",
+        "hostnogssenc, PLAIN TLS",
+        "unknown, ''"
+    })
+    void shouldMatchTheConnectionsOfEachTypeOfLine(String type, String transports) {
+        // Given
+        Rule rule = Profile.hba(type + " all all all trust").rules().getFirst();
+
+        // When
+        List<String> matched =
+                Stream.of(HbaRules.Transport.values())
+                        .filter(rule::covers)
+                        .map(Enum::name)
+                        .toList();
+
+        // Then
+        assertThat(String.join(" ", matched)).isEqualTo(transports);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "host all app all reject; host all all all md5, true",
+        "host all app 10.0.0.0/8 reject; host all all all md5, false",
+        "hostssl all app all reject; host all all all md5, false",
+        "hostssl all app all reject; hostssl all all all md5, true",
+        "local all all peer; host other app all md5, true"
+    })
+    void shouldDetermineWhetherARoleIsRefusedFromEveryAddress(String lines, boolean refused) {
+        assertThat(Profile.hba(lines).refusesEverywhere("orders", "app")).isEqualTo(refused);
     }
 
     private static Rule rule(String address, String method) {

@@ -70,6 +70,46 @@ class PoolClientAccessTest {
         assertThat(defect("  allowedDifferences: ['login:app']\n", true)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "host all all all cert, false",
+        "local all all md5; host all all all cert, false",
+        "host all other all md5; host all all all cert, false",
+        "host other all all md5; host all all all cert, false",
+        "host orders app all md5; host all all all cert, true"
+    })
+    void shouldReportAnExpiredPasswordOnlyIfTheLoginMayNeedIt(String lines, boolean reported) {
+        // Given
+        primary.admits(lines);
+
+        // Then
+        assertThat(defect("", true).isPresent()).isEqualTo(reported);
+    }
+
+    @Test
+    void shouldReportOnlyAnExpiredPasswordIfTheFileIsUnreadable() {
+        // Given
+        primary.admits("host all all all reject");
+        primary.readable = false;
+
+        // Then
+        assertThat(defect("", false)).isEmpty();
+        assertThat(defect("", true)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m, orders, 192.168.0.1", "app, postgres, 192.168.0.1", "app, orders, 192.168.0.2"})
+    void shouldNotTakeAnUnrelatedOrRefusedSessionForATranslatedAddress(
+            String role, String database, String address) {
+        // Given
+        primary.admits("host all m all md5; host all app 192.168.0.1/32 md5");
+        primary.clients.add(
+                new NodeProfile.Client(role, database, InetAddress.ofLiteral(address), false));
+
+        // Then
+        assertThat(defect("", false)).isPresent();
+    }
+
     private Optional<ReadinessFinding> defect(String file, boolean expired) {
         return new PoolClientAccess(ClusterFiles.orders("pg%d", "10.0.0.%d", file), primary.build())
                 .defect("pg1", APP, null, expired);

@@ -240,6 +240,126 @@ class ReadinessTest {
         assertThat(readiness().messages()).noneMatch(text -> text.contains("of WAL"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "off, on, on, full_page_writes",
+        "on, off, off, wal_log_hints",
+        "on, on, off, ",
+        "on, off, on, "
+    })
+    void shouldNameTheSettingThatPreventsARewind(
+            String pages, String hints, String checksums, @Nullable String setting) {
+        // Given
+        put(
+                2,
+                Fit.node(2)
+                        .notRewindable()
+                        .set("full_page_writes", pages)
+                        .set("wal_log_hints", hints)
+                        .set("data_checksums", checksums));
+
+        // Then
+        assertThat(readiness().messages())
+                .hasSize(setting == null ? 0 : 1)
+                .allMatch(text -> text.contains("alter system set " + setting + " = 'on'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "60000, false"})
+    void shouldAdviseAgainstPromotingADelayedStandbyOnlyIfAnotherRemains(
+            String otherDelay, boolean advised) {
+        // Given
+        put(2, Fit.node(2).set("recovery_min_apply_delay", "3600000"));
+        put(3, Fit.node(3).set("recovery_min_apply_delay", otherDelay));
+
+        // When
+        String advice = readiness().messages().getFirst();
+
+        // Then
+        assertThat(advice.contains("promotable: false")).isEqualTo(advised);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 0", "10001, 1", "0, 1"})
+    void shouldAcceptAReceiverTimeoutOfUpToTenSeconds(String timeout, int findings) {
+        // Given
+        put(2, Fit.node(2).set("wal_receiver_timeout", timeout));
+
+        // Then
+        assertThat(readiness().defects()).hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PGBATON, true", "OTHERS, false"})
+    void shouldBlockANodeThatRejectsTheOldPrimaryOnlyIfPgbatonManagesIt(
+            ManagedBy manager, boolean blocked) {
+        // Given
+        put(2, Fit.node(2).letting("10.0.0.3", "replication", "postgres"));
+
+        // When
+        Readiness found = Readiness.of(manager, spec, nodes, tried, NOW);
+
+        // Then
+        assertThat(found.messages()).singleElement().asString().contains("pg1 (10.0.0.1)");
+        assertThat(found.promotionBlockers("pg2").isPresent()).isEqualTo(blocked);
+    }
+
+    @Test
+    void shouldKeepEverythingFromTwoCombinedResults() {
+        // Given
+        Readiness first =
+                new Readiness(
+                        List.of(
+                                ReadinessFinding.weak("pg1", "a"),
+                                ReadinessFinding.stuck("pg2", "b")),
+                        new TreeMap<>(Map.of("pg1", "samenet")));
+        Readiness second =
+                new Readiness(
+                        List.of(ReadinessFinding.stuck("pg2", "c")),
+                        new TreeMap<>(Map.of("pg3", "host name")));
+
+        // When
+        Readiness both = first.and(second);
+
+        // Then
+        assertThat(both.defects())
+                .extracting(ReadinessFinding::text)
+                .containsExactly("b", "c", "a");
+        assertThat(both.unknown()).containsOnlyKeys("pg1", "pg3");
+        assertThat(both.unmodifiableNodes()).containsExactly(Map.entry("pg2", "b; c"));
+    }
+
+    @Test
+    void shouldReportErrorsInTheFilesOfAServerThatPatroniManages() {
+        // Given
+        ServerSettings settings =
+                Fit.node(1).build().settings().withErrors(List.of("a.conf line 3"));
+
+        // When
+        List<ReadinessFinding> found =
+                Readiness.ofServer(spec, "pg1", settings, WalRetention.UNKNOWN, Headroom.PLENTY);
+
+        // Then
+        assertThat(found)
+                .singleElement()
+                .extracting(ReadinessFinding::text)
+                .asString()
+                .contains("a.conf line 3");
+    }
+
+    @Test
+    void shouldKeepOnlyTheLastingFindingsOfAnUnreachableNode() {
+        // Given
+        NodeFitness full =
+                Fit.node(2).set("hot_standby", "off").left(new Headroom(0, 0, 0, "orders")).build();
+
+        // When
+        nodes.put("pg2", full.asUnreachable());
+
+        // Then
+        assertThat(readiness().messages()).singleElement().asString().contains("hot_standby");
+    }
+
     private void put(int number, Fit fit) {
         nodes.put("pg" + number, fit.build());
     }

@@ -87,6 +87,43 @@ class ReplicationLoginsTest {
         assertThat(found(open, one, toPg2("pg3", Result.SUCCEEDED, "")).unknown()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, 1, pg1", "3, 1, pg1", "3, 2, the other nodes", "4, 2, 'pg1, pg3'"})
+    void shouldNameTheFailingNodesUnlessAllOfSeveralFail(int size, int failing, String named) {
+        // Given
+        List<LoginAttempt> attempts =
+                List.of(
+                                toPg2("pg1", Result.FAILED, "timeout"),
+                                toPg2("pg3", Result.FAILED, "timeout"))
+                        .subList(0, failing);
+
+        // When
+        Readiness found =
+                new ReplicationLogins(attempts)
+                        .addTo(Readiness.GOOD, ClusterFiles.orders(size, "pg%d", "10.0.0.%d", ""));
+
+        // Then
+        assertThat(found.messages())
+                .singleElement()
+                .asString()
+                .startsWith("pg2: " + named + " cannot");
+    }
+
+    @Test
+    void shouldQuoteTheErrorOfLibpqOnceAndWithoutAddressOrHints() {
+        // Given
+        String error = AT + "FATAL:  access denied\n";
+        String detail =
+                error
+                        + "password retrieved from file \"/nowhere/r\"\n"
+                        + error
+                        + "\tIs the server running?";
+
+        // Then
+        assertThat(toPg2("pg1", Result.FAILED, detail).failure(spec.credentials().replication()))
+                .contains("pg2", "(access denied)");
+    }
+
     private Readiness found(Readiness before, LoginAttempt... attempts) {
         return new ReplicationLogins(List.of(attempts)).addTo(before, spec);
     }

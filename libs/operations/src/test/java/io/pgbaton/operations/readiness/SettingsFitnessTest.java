@@ -272,6 +272,91 @@ class SettingsFitnessTest {
                 .endsWith("fix the errors in its configuration files before restarting it");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "database, database postgres",
+        "database user, role c in database postgres",
+        "global, role all",
+        "user, role c"
+    })
+    void shouldResetAReadOnlySettingWhereItWasSet(String source, String target) {
+        // Given
+        put(1, Fit.node(1).set("default_transaction_read_only", "on", "on", source, false));
+
+        // Then
+        assertThat(found(1).getFirst().text())
+                .contains("alter " + target + " reset default_transaction_read_only");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PGBATON, 5, 1", "PGBATON, 6, 0", "OTHERS, 3, 1", "OTHERS, 4, 0"})
+    void shouldRequireTwoWalSendersForEachStandbyAndTwoForTheDecider(
+            ManagedBy manager, String senders, int findings) {
+        // Given
+        for (int number = 1; number <= 3; number++) {
+            put(number, Fit.node(number).set("max_wal_senders", senders));
+        }
+
+        // Then
+        assertThat(of(manager, spec, "pg1")).hasSize(findings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PGBATON, pgbaton_pg2, 2, 0",
+        "PGBATON, pgbaton_pg2, 1, 1",
+        "PGBATON, debezium, 2, 1",
+        "PGBATON, debezium, 3, 0",
+        "OTHERS, pg2, 2, 0",
+        "OTHERS, debezium, 2, 1"
+    })
+    void shouldRequireASlotForEachStandbyAndEachOtherConsumer(
+            ManagedBy manager, String existing, String slots, int findings) {
+        // Given
+        WalRetention.Slot slot = new WalRetention.Slot(existing, true, 0, null, "reserved", null);
+        put(
+                1,
+                Fit.node(1)
+                        .set("max_replication_slots", slots)
+                        .keeping(new WalRetention(0, List.of(slot), null)));
+
+        // Then
+        assertThat(of(manager, spec, "pg1")).hasSize(findings);
+    }
+
+    @Test
+    void shouldCompareLimitsWithThePrimaryEvenIfItIsNotPromotable() {
+        // Given
+        ClusterSpec declared =
+                spec.withNodes(
+                        List.of(
+                                new ClusterSpec.Node("pg1", "10.0.0.1", 5432, "", 100, false),
+                                new ClusterSpec.Node("pg2", "10.0.0.2", 5432, "", 100, true),
+                                new ClusterSpec.Node("pg3", "10.0.0.3", 5432, "", 100, false)));
+        put(3, Fit.node(3).set("max_connections", "300"));
+        List<ReadinessFinding> besideAStandby = of(declared, "pg2");
+
+        // When
+        put(1, Fit.node(1).set("max_connections", "200"));
+
+        // Then
+        assertThat(besideAStandby).isEmpty();
+        assertThat(of(declared, "pg2").getFirst().text()).contains("pg1 has 200");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PGBATON, true", "OTHERS, false"})
+    void shouldMentionAHoldOnlyIfPgbatonManagesTheCluster(ManagedBy manager, boolean mentioned) {
+        // Given
+        put(1, Fit.node(1).set("max_connections", "200", "100", "configuration file", true));
+
+        // When
+        String advice = of(manager, spec, "pg1").getFirst().text();
+
+        // Then
+        assertThat(advice.contains("pgbaton hold")).isEqualTo(mentioned);
+    }
+
     private void put(int number, Fit fit) {
         nodes.put("pg" + number, fit.build());
     }
@@ -281,7 +366,11 @@ class SettingsFitnessTest {
     }
 
     private List<ReadinessFinding> of(ClusterSpec declared, String node) {
+        return of(ManagedBy.PGBATON, declared, node);
+    }
+
+    private List<ReadinessFinding> of(ManagedBy manager, ClusterSpec declared, String node) {
         return SettingsFitness.of(
-                ManagedBy.PGBATON, declared, nodes, node, Objects.requireNonNull(nodes.get(node)));
+                manager, declared, nodes, node, Objects.requireNonNull(nodes.get(node)));
     }
 }

@@ -126,4 +126,48 @@ class SoftwareDifferencesTest {
         // Then
         assertThat(nodes.verdict()).isEqualTo(verdict);
     }
+
+    @Test
+    void shouldOnlyWarnOfAnotherCollationLibraryIfADatabaseIsUnreadable() {
+        // Given
+        nodes.usage.remove("orders");
+        nodes.primary.collationVersions.put("i", "153.120");
+        nodes.standby.collationVersions.put("i", "153.128");
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo("weak");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.17, true, ICU library", "2.28, true, en_US.UTF-8", "2.17, false, en_US.UTF-8"})
+    void shouldReportTheCollationLibraryOnlyIfTheDatabasesSortAlike(
+            String version, boolean installed, String named) {
+        // Given
+        nodes.primary.locales.add(
+                new NodeProfile.DatabaseLocale("orders", "en_US.UTF-8", "2.17", "2.17", true));
+        nodes.standby.locales.add(
+                new NodeProfile.DatabaseLocale(
+                        "orders", "en_US.UTF-8", "2.17", version, installed));
+        nodes.primary.collationVersions.put("i", "153.120");
+        nodes.standby.collationVersions.put("i", "153.128");
+
+        // Then
+        assertThat(nodes.compare().messages()).singleElement().asString().contains(named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.17, 2.28, weak", "2.28, 2.28, same", ", 2.28, same", "2.17, , same"})
+    void shouldWarnOfIndexesThatWereBuiltWithAnotherCollationVersion(
+            @Nullable String recorded, @Nullable String actual, String verdict) {
+        // Given
+        NodeProfile.DatabaseLocale locale =
+                new NodeProfile.DatabaseLocale("orders", "en_US.UTF-8", recorded, actual, true);
+        nodes.primary.locales.add(locale);
+        nodes.standby.locales.add(locale);
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo(verdict);
+        nodes.allow("collation");
+        assertThat(nodes.verdict()).isEqualTo("same");
+    }
 }
