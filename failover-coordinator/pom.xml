@@ -120,6 +120,8 @@
               </targetClasses>
               <targetTests>
                 <param>io.pgbaton.coordinator.domain.*</param>
+                <!-- This test of a domain class uses the decider's fixture. -->
+                <param>io.pgbaton.coordinator.decider.NextStepTest</param>
               </targetTests>
               <mutationThreshold>85</mutationThreshold>
             </configuration>

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,5 +70,17 @@ class DrainPlanTest {
                                 Duration.ofSeconds(pause),
                                 false,
                                 limit));
+    }
+
+    @Test
+    void shouldDescribeBothWaitsAndWhatLimitsThePause() {
+        // Given
+        DrainPlan plan =
+                new DrainPlan(Duration.ofSeconds(30), Duration.ofSeconds(5), true, "the limit");
+
+        // Then
+        assertThat(plan.check().detail()).contains("30s", "5s", "(the limit)", "terminates");
+        assertThat(plan.onlyWhilePaused().check().detail()).contains("5s").doesNotContain("30s");
+        assertThat(plan.advice()).contains("5s", "the limit").endsWith(DrainPlan.ADVICE);
     }
 }

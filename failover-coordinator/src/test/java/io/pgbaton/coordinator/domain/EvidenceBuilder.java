@@ -147,7 +147,7 @@ public final class EvidenceBuilder {
     }
 
     /** Sets how long the node took to answer, in all existing observations of it. */
-    EvidenceBuilder latency(String node, double millis) {
+    public EvidenceBuilder latency(String node, double millis) {
         for (AgedObservation known : List.copyOf(known(node).values())) {
             NodeObserved seen = known.seen();
             put(

@@ -163,18 +163,56 @@ class PreflightBoundsTest {
                 .orElse("none");
     }
 
+    @ParameterizedTest
+    @CsvSource({"hold, false", "settings, false", "rule, true", "voters, true"})
+    void shouldWaitOnlyForChecksThatNeedNoOperator(String check, boolean waits) {
+        assertThat(preflight(new Verdict.Healthy()).mayPassSoon(failing(check), null))
+                .isEqualTo(waits);
+    }
+
+    @Test
+    void shouldWaitForASuspectedPrimaryButNotForAReadOnlyOne() {
+        assertThat(
+                        preflight(new Verdict.Suspected(List.of("a")))
+                                .mayPassSoon(failing("primary"), null))
+                .isTrue();
+        assertThat(preflight(new Verdict.ReadOnly()).mayPassSoon(failing("primary"), null))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pg1, false", "pg2, false", "pg3, false", "pg4, true", "pg5, true", ", true"})
+    void shouldWaitOnlyForACandidateThatCanCatchUp(@Nullable String wanted, boolean waits) {
+        // Given: pg2 is not promotable, pg3 is not a standby, pg4 is disconnected, pg5 is
+        // unreachable.
+        spec = Fixtures.specNeverPromoting(5, "pg2");
+        seen.answered("pg3", "a").cutOff("pg4");
+
+        // Then
+        assertThat(preflight(new Verdict.Healthy()).mayPassSoon(failing("candidate"), wanted))
+                .isEqualTo(waits);
+    }
+
     private SwitchoverReport report(@Nullable String wanted) {
+        return preflight(new Verdict.Healthy()).report(wanted);
+    }
+
+    private static SwitchoverReport failing(String check) {
+        return new SwitchoverReport(
+                "pg1", null, List.of(new SwitchoverReport.Check(check, false, "")));
+    }
+
+    private Preflight preflight(Verdict verdict) {
         return new Preflight(
-                        spec,
-                        topology,
-                        topology.rules(),
-                        seen.evidence(),
-                        Judgements.of(new Verdict.Healthy(), "answers"),
-                        null,
-                        pools,
-                        Readiness.GOOD,
-                        null)
-                .report(wanted);
+                spec,
+                topology,
+                topology.rules(),
+                seen.evidence(),
+                Judgements.of(verdict, "answers"),
+                null,
+                pools,
+                Readiness.GOOD,
+                null);
     }
 
     private static SwitchoverReport.Check passed(String name, String detail) {

@@ -47,4 +47,18 @@ class RevokedTest {
         // Then
         assertThat(held).isEqualTo(follows);
     }
+
+    @ParameterizedTest
+    @CsvSource({"100, 10, false", "101, 10, true", "99, 11, true", "99, 9, false"})
+    void shouldHaveAHigherLimitIfAnyOneIsHigher(int connections, int senders, boolean higher) {
+        assertThat(withLimits(connections, senders).hasHigherLimitThan(withLimits(100, 10)))
+                .isEqualTo(higher);
+    }
+
+    private static Revoked withLimits(Integer... limits) {
+        WalPosition position =
+                new WalPosition(MARKER, new TimelineHistory(1, List.of()), new Lsn(2000));
+        return new Revoked(
+                "pg3", position, position.end(), null, "7", 170_000, false, List.of(limits));
+    }
 }

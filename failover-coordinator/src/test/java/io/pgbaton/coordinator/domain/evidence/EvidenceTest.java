@@ -6,6 +6,7 @@ import io.pgbaton.coordinator.domain.EvidenceBuilder;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +65,28 @@ class EvidenceTest {
 
         // Then
         assertThat(state).isEmpty();
+    }
+
+    @Test
+    void shouldTakeTheMedianLatencyOfTheSlowestNodeThatAnswers() {
+        // Given: pg1 answers in 900, 1 and 1 ms; pg3 does not answer; pg4's answer is stale.
+        Evidence evidence =
+                new EvidenceBuilder()
+                        .answered("pg1", "a", "b", "c")
+                        .latency("pg1", 900)
+                        .answered("pg1", "b", "c")
+                        .answered("pg2", "a")
+                        .latency("pg2", 40)
+                        .silent("pg3", 100, "a")
+                        .latency("pg3", 2000)
+                        .answered("pg4", "a")
+                        .latency("pg4", 2000)
+                        .aged("pg4", Duration.ofMinutes(1))
+                        .evidence();
+
+        // Then
+        assertThat(evidence.slowestLatency()).isEqualTo(Duration.ofMillis(40));
+        assertThat(evidence.without(List.of("pg2")).slowestLatency())
+                .isEqualTo(Duration.ofMillis(1));
     }
 }

@@ -2,15 +2,23 @@ package io.pgbaton.coordinator.domain.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
+import io.pgbaton.cluster.spec.ClusterFiles;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.domain.EvidenceBuilder;
 import io.pgbaton.coordinator.domain.Fixtures;
 import io.pgbaton.coordinator.domain.NodeStates;
 import io.pgbaton.operations.readiness.Lag;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RestartPlanTest {
 
@@ -98,6 +106,72 @@ class RestartPlanTest {
 
         // Then
         assertThat(plan().incompleteReason(stop)).isEmpty();
+    }
+
+    @Test
+    void shouldRestartThePrimaryFirstAndInPlaceToLowerALimit() {
+        // Given
+        List<String> pending = List.of("max_connections");
+        RestartStep standby = RestartStep.waiting("pg2", false, pending);
+
+        // Then
+        assertThat(
+                        RestartPlan.primaryFirst(
+                                List.of(standby, RestartStep.waiting("pg1", true, pending))))
+                .containsExactly(RestartStep.waitingInPlace("pg1", pending), standby);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pg2, max_connections, false", "pg3, max_connections, true"})
+    void shouldWaitUntilTheMonitorsHaveSeenAPendingRestart(
+            String node, String name, boolean waits) {
+        // Given
+        ParameterReport report =
+                new ParameterReport(
+                        new TreeMap<>(),
+                        List.of(
+                                new ParameterReport.Node(
+                                        node, List.of(name), new TreeMap<>(), null)));
+
+        // Then
+        assertThat(plan().awaitsParameters(Optional.of(report))).isEqualTo(waits);
+    }
+
+    @Test
+    void shouldWaitUntilTheNodesWereComparedWithTheDeclaredParameters() {
+        // Given
+        ParameterReport outdated =
+                new ParameterReport(new TreeMap<>(Map.of("work_mem", "8MB")), List.of());
+        ClusterSpec declaring =
+                ClusterFiles.orders("pg%d", "10.0.0.%d", "  parameters: { work_mem: 8MB }\n");
+
+        // Then
+        assertThat(plan().awaitsParameters(Optional.of(outdated))).isTrue();
+        assertThat(plan().awaitsParameters(Optional.empty())).isFalse();
+        assertThat(
+                        new RestartPlan(declaring, topology, seen.evidence())
+                                .awaitsParameters(Optional.empty()))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pg2, max_connections, false", "pg2, wal_level, true", "pg4, wal_level, false"})
+    void shouldSeeNewSettingsOnlyOnANodeThatResponds(String node, String name, boolean applied) {
+        assertThat(plan().runsWithNewSettings(RestartStep.waiting(node, false, List.of(name))))
+                .isEqualTo(applied);
+    }
+
+    @Test
+    void shouldWaitForEveryStandbyAfterARestartOfThePrimaryInPlace() {
+        // Given
+        RestartStep stop = RestartStep.waitingInPlace("pg1", List.of());
+        assertThat(plan().incompleteReason(stop)).isEmpty();
+
+        // When, Then
+        seen.without("pg3", "a");
+        assertThat(plan().incompleteReason(stop)).get().asString().startsWith("pg3");
+        seen.without("pg1", "a");
+        assertThat(plan().incompleteReason(stop)).get().asString().startsWith("pg1");
     }
 
     private List<RestartStep> stops(@Nullable String only) {
