@@ -2,17 +2,24 @@ package io.pgbaton.coordinator.domain.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.domain.site.SiteReport;
+import io.pgbaton.coordinator.domain.Judgements;
 import io.pgbaton.coordinator.domain.SiteViewBuilder;
 import io.pgbaton.coordinator.domain.finding.Finding;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the pre-flight checks and reports at site b, when site a was the last active site. */
 class SiteChecksTest {
@@ -137,6 +144,71 @@ class SiteChecksTest {
         assertThat(SiteChecks.mayPassSoon(List.of(link, new Check("hold", false, "ann"))))
                 .isFalse();
         assertThat(SiteChecks.mayPassSoon(List.of(new Check("link", true, "")))).isFalse();
+    }
+
+    @Test
+    void shouldHandOverFromAHealthySiteWithTheSameClusterFile() {
+        // Given
+        SiteChecks a = checks(active().standby("pg5", 5, "pg1", 0));
+        List<String> nodes = SiteChecks.declaredNodes(b.now().spec());
+
+        // Then
+        assertThat(nodes).hasSize(5).contains("pg1 at the first", "pg4 at the second");
+        assertThat(failedAtHandover(a, nodes)).isEmpty();
+        assertThat(failedAtHandover(a, nodes.subList(0, 4))).containsExactly("files");
+    }
+
+    @Test
+    void shouldNotHandOverWhileANodeOfTheOtherSiteDoesNotRespond() {
+        assertThat(failedAtHandover(checks(active()), SiteChecks.declaredNodes(b.now().spec())))
+                .containsExactly("rollback");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPERATOR, 1", "AFTER_FAILOVER, 0", "FLEET_BUDGET, 0"})
+    void shouldLetOnlyAnOperatorsHoldBlockATakeover(Hold.Kind kind, int failed) {
+        // Given
+        Hold hold = new Hold(kind, "dba", "maintenance", SiteViewBuilder.NOON, null);
+
+        // When
+        List<Check> checks =
+                new SiteChecks(b.now(), AT_A, hold, Map.of())
+                        .forForcedTakeover(new SiteActivationRequest.Force("fire", true));
+
+        // Then
+        assertThat(objections(checks))
+                .hasSize(failed)
+                .allMatch(text -> text.contains("pgbaton release"));
+    }
+
+    @Test
+    void shouldForceTheLastActiveSiteToContinueOnlyIfOneOfItsNodesResponds() {
+        // Given
+        SiteViewBuilder a = new SiteViewBuilder("a", "");
+
+        // Then
+        assertThat(objections(forced(a, true)))
+                .singleElement()
+                .asString()
+                .startsWith("no node of this site");
+        assertThat(objections(forced(a.disconnected("pg2", 5, "pg1"), true))).isEmpty();
+    }
+
+    /** Returns the view from site a, to which pg5 does not respond. */
+    private static SiteViewBuilder active() {
+        return new SiteViewBuilder("a", "").primary("pg1", 5).standby("pg4", 5, "pg1", 0);
+    }
+
+    private static List<String> failedAtHandover(SiteChecks checks, List<String> nodes) {
+        return checks
+                .forActiveSite(
+                        new SiteNote.Request("1", "dba", nodes, false, false),
+                        Judgements.of(new Verdict.Healthy(), "answers"),
+                        Optional.empty())
+                .stream()
+                .filter(check -> !check.passed())
+                .map(Check::name)
+                .toList();
     }
 
     private static SiteReport report(SiteViewBuilder sights, @Nullable SiteReport before) {
