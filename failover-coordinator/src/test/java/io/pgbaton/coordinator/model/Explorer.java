@@ -21,7 +21,6 @@ final class Explorer {
     private final int healEach;
     private final Predicate<Move> considered;
     private final long began = System.nanoTime();
-    private long deadline = began + Long.MAX_VALUE;
     private final Hashes seen = new Hashes();
     private final Queue<Reached> next = new ArrayDeque<>();
 
@@ -93,12 +92,6 @@ final class Explorer {
         this.considered = considered;
     }
 
-    /** Sets the deadline of the search, as a value of {@link System#nanoTime}. */
-    Explorer until(long nanos) {
-        deadline = nanos;
-        return this;
-    }
-
     Found from(World start) {
         long moves = 0;
         seen.add(start.hash());
@@ -122,7 +115,7 @@ final class Explorer {
                 }
                 next.add(there);
             }
-            if (seen.size() > bound || System.nanoTime() - deadline > 0) {
+            if (seen.size() > bound) {
                 return found(moves, false, null, here);
             }
         }

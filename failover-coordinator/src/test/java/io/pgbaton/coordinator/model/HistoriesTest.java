@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,20 +14,17 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Plays long random histories, and reports a failure with its seed. {@code -Dmodel.seed} sets the
- * first seed, and {@code -Dmodel.histories} and {@code -Dmodel.seconds} limit the run.
+ * first seed, and {@code -Dmodel.histories} their number.
  */
 class HistoriesTest {
 
     private static final long SEED = Long.getLong("model.seed", 20261121L);
-    private static final int HISTORIES = Integer.getInteger("model.histories", 100_000);
-    private static final int SECONDS = Integer.getInteger("model.seconds", 10);
+    private static final int HISTORIES = ModelDepth.histories(1_000, 100_000);
     private static final int MOVES = Integer.getInteger("model.moves", 200);
     private static final int THREADS = 2;
 
     private final AtomicLong next = new AtomicLong(SEED);
     private final AtomicInteger healed = new AtomicInteger();
-    private final long began = System.nanoTime();
-    private final long deadline = began + TimeUnit.SECONDS.toNanos(SECONDS);
 
     @BeforeAll
     static void quiet() {
@@ -51,20 +47,17 @@ class HistoriesTest {
         for (Future<String> player : players) {
             assertThat(player.get()).isEmpty();
         }
-        assertThat(healed).hasPositiveValue();
-        System.out.printf(
-                "%d histories in %.0f s, all healed%n",
-                healed.get(), (System.nanoTime() - began) / 1e9);
+        assertThat(healed).hasValue(HISTORIES);
     }
 
     /**
-     * Plays histories until a limit is reached or one fails. Returns the failure's description, or
-     * an empty string. The first history is played even if the time is already up.
+     * Plays histories until all have been played or one fails. Returns the failure's description,
+     * or an empty string.
      */
     private String play() {
         List<World> starts = setups().stream().map(HistoriesTest::start).toList();
         for (long seed = next.getAndIncrement();
-                seed - SEED < HISTORIES && (seed == SEED || System.nanoTime() < deadline);
+                seed - SEED < HISTORIES;
                 seed = next.getAndIncrement()) {
             World start = starts.get((int) Math.floorMod(seed, starts.size()));
             ModelHistory.End end = ModelHistory.of(start, seed, MOVES);

@@ -16,7 +16,6 @@ record SearchConfiguration(
         String name, WorldSetup setup, Budget budget, int healEach, Predicate<Move> considered)
         implements Comparable<SearchConfiguration> {
 
-    private static final int BOUND = 40_000_000;
     private static final WorldSetup THREE = WorldSetup.of(3, 1);
     private static final WorldSetup FOUR = WorldSetup.of(4, 2);
     private static final WorldSetup FOUR_ANY_1 = WorldSetup.of(4, 1);
@@ -175,12 +174,10 @@ record SearchConfiguration(
         return new SearchConfiguration(name + what, setup, budget, healEach, moves);
     }
 
-    /** Explores this size until the deadline, which is a value of {@link System#nanoTime}. */
-    Explorer.Found explored(long deadline) {
+    /** Explores this size completely, or until it has more than this number of states. */
+    Explorer.Found explored(int states) {
         World world = World.of(new Cluster(setup, TaskExecution.Cache.remembering()), budget);
-        return new Explorer(BOUND, false, Set.of(), healEach, considered)
-                .until(deadline)
-                .from(world);
+        return new Explorer(states, false, Set.of(), healEach, considered).from(world);
     }
 
     @Override

@@ -1,22 +1,18 @@
 package io.pgbaton.coordinator.model;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Searches every order of events in a planned site switchover from p and v to x and y. Takes the
- * same options as {@link ExplorationTest}, but uses one thread and half of the time, and explores
- * one size after the other.
+ * same options as {@link ExplorationTest}.
  */
 class SiteExplorationTest {
-    private static final int SECONDS = Integer.getInteger("model.explore", 20);
-    private static final String ONLY = System.getProperty("model.size", "");
+    private static final int STATES = ModelDepth.states(3_000);
     private static final int P = 0;
     private static final int V = 1;
     private static final int X = 3;
@@ -120,25 +116,17 @@ class SiteExplorationTest {
         return move instanceof Move.At(Cluster site, Move.LeaseLost _) && site.site.equals(at);
     }
 
-    @Test
-    void I15_shouldLoseNothing() {
-        // Given
-        List<SearchConfiguration> sizes =
-                sizes().stream().filter(size -> size.name().startsWith(ONLY)).toList();
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) / 2;
+    static List<SearchConfiguration> selectedSizes() {
+        return sizes().stream().filter(ModelDepth::selects).toList();
+    }
 
-        for (SearchConfiguration size : sizes) {
-            if (System.nanoTime() - deadline > 0) {
-                System.out.println(size + ": no time is left");
-                continue;
-            }
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("selectedSizes")
+    void I15_shouldLoseNothing(SearchConfiguration size) {
+        // When
+        Explorer.Found found = size.explored(STATES);
 
-            // When
-            Explorer.Found found = size.explored(deadline);
-
-            // Then
-            System.out.println(size + ": " + found.told());
-            assertThat(found.violation()).as(found.told()).isNull();
-        }
+        // Then
+        ModelDepth.assertSafe(size, found);
     }
 }

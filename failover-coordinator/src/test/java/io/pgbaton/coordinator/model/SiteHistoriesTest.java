@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Plays long random histories with two sites. Takes the same options as {@link HistoriesTest}, but
- * uses one thread and 60% of the time.
- */
+/** Plays long random histories with two sites. Takes the same options as {@link HistoriesTest}. */
 class SiteHistoriesTest {
     private static final long SEED = Long.getLong("model.seed", 20261225L);
-    private static final int HISTORIES = Integer.getInteger("model.histories", 100_000);
-    private static final int SECONDS = Integer.getInteger("model.seconds", 10);
+    private static final int HISTORIES = ModelDepth.histories(60, 2_500);
     private static final int MOVES = Integer.getInteger("model.moves", 600);
 
     @BeforeAll
@@ -27,7 +22,6 @@ class SiteHistoriesTest {
     @Test
     void I15_shouldLoseNoCommitAndHaveOneActiveSite() {
         // Given
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS) * 6 / 10;
         List<WorldSetup> setups =
                 List.of(
                         WorldSetup.twoSites(2).withEarlyFence().lagging(WorldSetup.Lag.values()),
@@ -39,9 +33,7 @@ class SiteHistoriesTest {
                         .toList();
         Map<String, Integer> ends = new TreeMap<>();
 
-        for (long seed = SEED;
-                seed - SEED < HISTORIES && (seed == SEED || System.nanoTime() - deadline < 0);
-                seed++) {
+        for (long seed = SEED; seed - SEED < HISTORIES; seed++) {
             Cluster cluster = clusters.get(Math.floorMod(seed, clusters.size()));
 
             // When
