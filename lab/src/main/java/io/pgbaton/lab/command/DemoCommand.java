@@ -107,7 +107,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (fromPatroni) {
             return MigrationDemo.start(options);
         }
-        return backup ? BackupDemo.start(options) : options.start();
+        return backup ? BackupDemo.start(options) : options.startWithoutTraining();
     }
 
     private boolean run(Lab lab, boolean patroni) throws InterruptedException {
@@ -127,7 +127,7 @@ public final class DemoCommand implements Callable<Integer> {
         return backup ? BackupDemo.tell(lab) : upgrade ? UpgradeDemo.tell(lab) : drill(lab);
     }
 
-    private static boolean drill(Lab lab) throws InterruptedException {
+    private static boolean drill(Lab lab) {
         try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND)) {
             DrillOutcome outcome;
             boolean reported;

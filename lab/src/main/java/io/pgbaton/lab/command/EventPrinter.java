@@ -6,29 +6,26 @@ import io.pgbaton.events.RecoveryAdvanced;
 import io.pgbaton.lab.drill.FailoverDrill;
 import io.pgbaton.operations.eventtext.EventLine;
 import io.pgbaton.operations.eventtext.EventSummary;
-import io.pgbaton.operations.eventtext.RepeatedReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints events as they occur. Events from different services arrive a few milliseconds out of
- * order, so they are buffered briefly and sorted.
+ * Prints the timeline of a drill when it is closed. Events from different services arrive out of
+ * order, and several services may report the same one.
  */
 final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
-    private static final Duration MOMENT = Duration.ofMillis(150);
 
-    private final List<Envelope> waiting = new ArrayList<>();
-    private final Thread thread = Thread.ofVirtual().start(this::tell);
-    private final RepeatedReports reports = new RepeatedReports();
+    private final List<Envelope> events = new ArrayList<>();
     private final String intent;
     private final String result;
     private @Nullable Instant killed;
-    private boolean done;
 
     private EventPrinter(String intent, String result) {
         this.intent = intent;
@@ -60,49 +57,31 @@ final class EventPrinter implements FailoverDrill.Listener, AutoCloseable {
 
     @Override
     public synchronized void heard(Envelope event) {
-        waiting.add(event);
+        events.add(event);
     }
 
     @Override
-    public void close() throws InterruptedException {
-        synchronized (this) {
-            done = true;
+    public synchronized void close() {
+        if (killed != null) {
+            timeline(killed, events).forEach(Screen::detail);
         }
-        thread.join();
     }
 
-    private void tell() {
-        boolean last;
-        do {
-            try {
-                Thread.sleep(MOMENT.dividedBy(5));
-            } catch (InterruptedException e) {
-                return;
-            }
-            last = tellWhatIsOld();
-        } while (!last);
-    }
-
-    /**
-     * Prints the events that have been buffered long enough, and returns whether the printer is
-     * finished.
-     */
-    private synchronized boolean tellWhatIsOld() {
-        Instant kill = killed;
-        if (kill == null) {
-            return done;
-        }
-        Instant limit = done ? Instant.MAX : Instant.now().minus(MOMENT);
-        waiting.sort(Comparator.comparing(Envelope::time));
-        while (!waiting.isEmpty() && waiting.getFirst().time().isBefore(limit)) {
-            Envelope next = waiting.removeFirst();
-            if (!next.time().isBefore(kill) && reports.isNew(next)) {
-                long after = Duration.between(kill, next.time()).toMillis();
-                text(next.data())
-                        .ifPresent(what -> Screen.detail("%+6d ms  %s".formatted(after, what)));
-            }
-        }
-        return done;
+    /** Returns one line for each distinct event since the start, in the order of their times. */
+    private static List<String> timeline(Instant start, List<Envelope> events) {
+        Map<String, Instant> first = new LinkedHashMap<>();
+        events.stream()
+                .filter(event -> !event.time().isBefore(start))
+                .sorted(Comparator.comparing(Envelope::time))
+                .forEach(e -> text(e.data()).ifPresent(text -> first.putIfAbsent(text, e.time())));
+        return first.entrySet().stream()
+                .map(
+                        line ->
+                                "%+6d ms  %s"
+                                        .formatted(
+                                                Duration.between(start, line.getValue()).toMillis(),
+                                                line.getKey()))
+                .toList();
     }
 
     /**

@@ -136,6 +136,11 @@ final class LabOptions {
         return start(1, _ -> {});
     }
 
+    /** Starts the requested lab for a demo, which recording AOT caches would prolong by minutes. */
+    Lab startWithoutTraining() {
+        return start(1, builder -> builder.training(false));
+    }
+
     private Lab start(int gateways, Consumer<LabBuilder> more) {
         if (nodes < 3 || nodes > 4) {
             throw new LabFailure(
