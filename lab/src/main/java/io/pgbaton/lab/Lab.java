@@ -3,14 +3,14 @@ package io.pgbaton.lab;
 import io.pgbaton.lab.distance.Distance;
 import io.pgbaton.lab.distance.Region;
 import io.pgbaton.lab.host.Await;
-import io.pgbaton.lab.host.Cgroup;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.Firewall;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.IdleProcessors;
 import io.pgbaton.lab.host.KernelWorkers;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Priority;
-import io.pgbaton.lab.host.RunCgroups;
+import io.pgbaton.lab.host.ProcessGroup;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import io.pgbaton.lab.server.AgentScript;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A test cluster of real servers on one machine, on simulated hosts that can be killed, frozen,
- * disconnected and restarted. A host is a cgroup with its own loopback addresses.
+ * disconnected and restarted. A host is a process group with its own loopback addresses.
  *
  * <p>Thread-safe. Closing the lab stops all its processes; the logs remain in the run directory.
  */
@@ -57,7 +57,7 @@ public final class Lab implements AutoCloseable {
     private final LabPlan plan;
     private final Consumer<String> progress;
     private final RunFolder run;
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
     private final LabServers servers;
     private final LabHosts hosts;
     private final LabStart starting;
@@ -70,11 +70,11 @@ public final class Lab implements AutoCloseable {
         this.progress = progress;
         this.plan = plan;
         this.run = run;
-        this.cgroups = new RunCgroups(run.name());
+        this.groups = new HostGroups(run);
         this.servers = new LabServers(plan, run);
-        this.hosts = new LabHosts(servers, cgroups);
-        this.processes = new ServerProcess(cgroups, run.pids());
-        this.firewall = new Firewall(cgroups, ownNetwork);
+        this.hosts = new LabHosts(servers, groups);
+        this.processes = new ServerProcess(groups, run.pids());
+        this.firewall = new Firewall(groups, ownNetwork);
         this.starting = new LabStart(run, processes);
     }
 
@@ -117,7 +117,7 @@ public final class Lab implements AutoCloseable {
             KernelWorkers.raisePriority();
             lab.restartScript().write(lab.processes);
             new AgentScript(run).write(lab.processes);
-            lab.starting.everything(lab.servers, lab.cgroups, progress);
+            lab.starting.everything(lab.servers, lab.groups, progress);
             return lab;
         } catch (RuntimeException e) {
             lab.close();
@@ -186,24 +186,24 @@ public final class Lab implements AutoCloseable {
      * Kills all processes of a host at once with SIGKILL, and waits until the last one has exited.
      */
     public void kill(String host) {
-        Cgroup cgroup = hosts.cgroup(host);
+        ProcessGroup group = hosts.group(host);
         Priority.AWAITED.take();
         try {
             // Kill all processes simultaneously, as a power failure does.
-            cgroup.kill();
+            group.kill();
         } finally {
             Priority.USUAL.take();
         }
-        Await.until("the killed processes to exit on " + host, DEATH, () -> !cgroup.populated());
+        Await.until("the killed processes to exit on " + host, DEATH, () -> !group.populated());
     }
 
     /** Freezes a host: its processes are suspended, and its connections stay open. */
     public void freeze(String host) {
-        hosts.cgroup(host).freeze();
+        hosts.group(host).freeze();
     }
 
     public void thaw(String host) {
-        hosts.cgroup(host).thaw();
+        hosts.group(host).thaw();
     }
 
     /** Disconnects a host from the network by silently dropping its packets. */
@@ -213,7 +213,7 @@ public final class Lab implements AutoCloseable {
 
     /** Reconnects a host that was {@linkplain #cut disconnected}. */
     public void heal(String host) {
-        hosts.cgroup(host);
+        hosts.group(host);
         firewall.heal(host);
     }
 
@@ -222,7 +222,7 @@ public final class Lab implements AutoCloseable {
      * #healAll()} is called.
      */
     public void cutBetween(String sender, String receiver) {
-        hosts.cgroup(sender);
+        hosts.group(sender);
         hosts.addresses(receiver).forEach(address -> firewall.cutBetween(sender, address));
     }
 
@@ -250,7 +250,7 @@ public final class Lab implements AutoCloseable {
      */
     public Distance distance() {
         firewall.requireAllowed();
-        return new Distance(cgroups, processes, run, checkout().resolve("lab/target/classes"));
+        return new Distance(groups, processes, run, checkout().resolve("lab/target/classes"));
     }
 
     /**
@@ -321,7 +321,7 @@ public final class Lab implements AutoCloseable {
      * node's log.
      */
     public void restart(String node) {
-        hosts.cgroup(node).create().thaw();
+        hosts.group(node).create().thaw();
         Commands.start(restartScript().path().toString(), node(node).name());
     }
 
@@ -335,8 +335,8 @@ public final class Lab implements AutoCloseable {
     public void stop(String host) {
         hosts.on(host)
                 .forEach(server -> processes.signal(server.name(), host, server.stopSignal()));
-        Cgroup cgroup = hosts.cgroup(host);
-        Await.until("a clean shutdown of " + host, GOOD_ORDER, () -> !cgroup.populated());
+        ProcessGroup group = hosts.group(host);
+        Await.until("a clean shutdown of " + host, GOOD_ORDER, () -> !group.populated());
     }
 
     /** Sends a signal to one server, for example KILL to the postmaster alone. */
@@ -506,10 +506,11 @@ public final class Lab implements AutoCloseable {
             if (plan.training() && !plan.services().isEmpty()) {
                 command().learn(etcdEndpoints(), servers.postgres().getFirst().name());
             }
-            new Recordings(cgroups, processes).keep(servers.all(), progress);
+            new Recordings(groups, processes).keep(servers.all(), progress);
         }
-        cgroups.destroy();
-        if (!cgroups.anyPopulated()) {
+        groups.destroy();
+        servers.postgres().forEach(PostgresServer::removeSharedMemory);
+        if (!groups.anyPopulated()) {
             KernelWorkers.asUsual();
         }
         if (dns != null) {

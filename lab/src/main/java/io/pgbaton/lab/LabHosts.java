@@ -1,8 +1,8 @@
 package io.pgbaton.lab;
 
-import io.pgbaton.lab.host.Cgroup;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.RunCgroups;
+import io.pgbaton.lab.host.ProcessGroup;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Server;
 import java.util.LinkedHashSet;
@@ -13,11 +13,11 @@ import java.util.Set;
 final class LabHosts {
 
     private final LabServers servers;
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
 
-    LabHosts(LabServers servers, RunCgroups cgroups) {
+    LabHosts(LabServers servers, HostGroups groups) {
         this.servers = servers;
-        this.cgroups = cgroups;
+        this.groups = groups;
     }
 
     /** Returns the names of all hosts. */
@@ -28,17 +28,17 @@ final class LabHosts {
     }
 
     HostState state(String host) {
-        Cgroup cgroup = cgroup(host);
-        if (!cgroup.populated()) {
+        ProcessGroup group = group(host);
+        if (!group.populated()) {
             return HostState.DOWN;
         }
-        return cgroup.frozen() ? HostState.FROZEN : HostState.UP;
+        return group.frozen() ? HostState.FROZEN : HostState.UP;
     }
 
-    /** Returns the cgroup that contains a host's processes. */
-    Cgroup cgroup(String host) {
+    /** Returns the group that contains a host's processes. */
+    ProcessGroup group(String host) {
         on(host);
-        return cgroups.host(host);
+        return groups.host(host);
     }
 
     /** Returns all IP addresses of a host. */

@@ -1,5 +1,6 @@
 package io.pgbaton.lab;
 
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.ArchiveRepository;
 import io.pgbaton.lab.server.EtcdServer;
@@ -10,6 +11,7 @@ import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PgbatonService;
 import io.pgbaton.lab.server.PgpoolServer;
 import io.pgbaton.lab.server.PostgresServer;
+import io.pgbaton.lab.server.RestartScript;
 import io.pgbaton.lab.server.S3Server;
 import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Server;
@@ -195,7 +197,7 @@ final class LabServers {
     }
 
     String kafkaBootstrap() {
-        return "127.0.0.31:9092";
+        return "127.0.0.31:" + kafka().addresses().getFirst().getPort();
     }
 
     Path checkoutFolder() {
@@ -215,6 +217,10 @@ final class LabServers {
         }
         LabNames names = new LabNames(run);
         settings.replaceAll((_, value) -> names.in(value));
+        if (kind == ServiceKind.FAILOVER_COORDINATOR && !Machine.privileged()) {
+            // Every user of this machine can write to the lab's etcd, and so change a cluster file.
+            settings.put("pgbaton.programs", RestartScript.path(run).toString());
+        }
         if (kind == ServiceKind.POOL_CONFIGURATOR) {
             settings.put("pgbaton.hosts-file", names.poolHosts().toString());
         }

@@ -1,9 +1,9 @@
 package io.pgbaton.lab;
 
-import io.pgbaton.lab.host.Cgroup;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.Firewall;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.host.ProcessGroup;
 import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Server;
@@ -38,7 +38,7 @@ public final class LabSites {
      */
     public void kill(Site site) {
         List<String> all = hosts(site);
-        all.stream().map(hosts::cgroup).toList().forEach(Cgroup::kill);
+        all.stream().map(hosts::group).toList().forEach(ProcessGroup::kill);
         all.forEach(lab::kill);
     }
 
@@ -88,15 +88,9 @@ public final class LabSites {
      * @throws LabFailure if the command fails; the exception includes the end of its output
      */
     public String run(Site site, List<String> command) {
-        Cgroup host = hosts.cgroup(servers.etcd(site).host());
+        ProcessGroup host = hosts.group(servers.etcd(site).host());
         List<String> words =
-                new ArrayList<>(
-                        List.of(
-                                "sh",
-                                "-c",
-                                ON_HOST,
-                                "-",
-                                host.folder().resolve("cgroup.procs").toString()));
+                new ArrayList<>(List.of("sh", "-c", ON_HOST, "-", host.members().toString()));
         words.addAll(command);
         return Commands.run(words.toArray(String[]::new));
     }

@@ -1,10 +1,10 @@
 package io.pgbaton.lab;
 
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Launch;
 import io.pgbaton.lab.host.Priority;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import io.pgbaton.lab.server.Endpoints;
@@ -78,15 +78,15 @@ final class LabStart {
         this.processes = processes;
     }
 
-    void everything(LabServers servers, RunCgroups cgroups, Consumer<String> progress) {
+    void everything(LabServers servers, HostGroups groups, Consumer<String> progress) {
         underWay = true;
         List<Server> all = servers.all();
         all.forEach(LabStart::requireFreePorts);
-        cgroups.supervisors().create();
+        groups.supervisors().create();
         spawn(
                 "the process that holds the network namespace",
                 () -> processes.startNetworkHolder(run.log("network")),
-                () -> cgroups.network().populated());
+                () -> groups.network().populated());
         List<Server> foundations = all.stream().filter(Server::isInfrastructure).toList();
         List<Server> services = all.stream().filter(server -> !server.isInfrastructure()).toList();
         together(foundations, progress);
@@ -227,7 +227,7 @@ final class LabStart {
 
     /**
      * Spawns a process, unless {@link #stop} has returned. Every process spawned earlier is in its
-     * cgroup by then, and so is killed with the others.
+     * group by then, and so is killed with the others.
      */
     private Process spawn(String name, Supplier<Process> start, BooleanSupplier arrived) {
         spawning.readLock().lock();
@@ -235,7 +235,7 @@ final class LabStart {
             requireGoingOn();
             Process process = start.get();
             Await.until(
-                    name + " to be in its cgroup",
+                    name + " to be in its process group",
                     ARRIVAL,
                     Duration.ofMillis(5),
                     () -> !process.isAlive() || arrived.getAsBoolean());
@@ -272,7 +272,7 @@ final class LabStart {
                                         server.name(), address.getHostString(), address.getPort()),
                         "Find the process that uses it: ss -ltnp 'sport = :"
                                 + address.getPort()
-                                + "'. Without --no-netns, the lab uses its own network namespace.");
+                                + "'. Only as root, and without --no-netns, does the lab have its own network namespace.");
             }
         }
     }

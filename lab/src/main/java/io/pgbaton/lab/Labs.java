@@ -1,7 +1,7 @@
 package io.pgbaton.lab;
 
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.RunFolder;
 import java.util.Optional;
 
@@ -15,7 +15,7 @@ public final class Labs {
      */
     public static Optional<Lab> running() {
         return RunFolder.current()
-                .filter(run -> new RunCgroups(run.name()).populated())
+                .filter(run -> new HostGroups(run).populated())
                 .flatMap(run -> LabState.read(run).map(state -> Lab.attach(state, run)));
     }
 
@@ -43,7 +43,7 @@ public final class Labs {
         for (RunFolder run : RunFolder.all()) {
             LabState.read(run)
                     .filter(LabState::orphaned)
-                    .filter(state -> new RunCgroups(run.name()).populated())
+                    .filter(state -> new HostGroups(run).populated())
                     .ifPresent(state -> Lab.attach(state, run).close());
         }
     }

@@ -1,8 +1,8 @@
 package io.pgbaton.lab;
 
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.ServerProcess;
 import io.pgbaton.lab.server.Server;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * Shuts down cleanly the JVMs that are recording AOT caches, because they write the recording only
  * on a clean exit.
  */
-record Recordings(RunCgroups cgroups, ServerProcess processes) {
+record Recordings(HostGroups groups, ServerProcess processes) {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     void keep(List<Server> servers, Consumer<String> progress) {
@@ -30,7 +30,7 @@ record Recordings(RunCgroups cgroups, ServerProcess processes) {
             Await.until(
                     "the AOT caches of " + recording.size() + " JVMs",
                     PATIENCE,
-                    () -> recording.stream().noneMatch(s -> cgroups.host(s.host()).populated()));
+                    () -> recording.stream().noneMatch(s -> groups.host(s.host()).populated()));
         } catch (LabFailure e) {
             // Continue without the recordings; the next lab starts as slowly as this one.
         }

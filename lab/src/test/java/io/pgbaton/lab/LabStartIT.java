@@ -3,8 +3,8 @@ package io.pgbaton.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.ServiceKind;
 import java.net.InetAddress;
@@ -35,7 +35,7 @@ class LabStartIT {
                                             .isEqualTo(
                                                     "pg2 cannot listen on 127.0.0.12:5432:"
                                                             + " the port is occupied"));
-            assertThat(runsOfThisProcess()).noneMatch(name -> new RunCgroups(name).populated());
+            assertThat(runsOfThisProcess()).noneMatch(run -> new HostGroups(run).populated());
         }
     }
 
@@ -59,7 +59,7 @@ class LabStartIT {
                                     .contains("Full log: ")
                                     .contains("coordinator-1.log");
                         });
-        assertThat(runsOfThisProcess()).noneMatch(name -> new RunCgroups(name).populated());
+        assertThat(runsOfThisProcess()).noneMatch(run -> new HostGroups(run).populated());
     }
 
     @Test
@@ -89,11 +89,8 @@ class LabStartIT {
         }
     }
 
-    private static List<String> runsOfThisProcess() {
+    private static List<RunFolder> runsOfThisProcess() {
         String pid = "-" + ProcessHandle.current().pid();
-        return RunFolder.all().stream()
-                .map(RunFolder::name)
-                .filter(name -> name.contains(pid))
-                .toList();
+        return RunFolder.all().stream().filter(run -> run.name().contains(pid)).toList();
     }
 }

@@ -6,6 +6,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.host.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ public final class LabAdoption {
     }
 
     /**
-     * Runs the pgbaton command against the lab. It runs at a higher priority than the lab's JVMs,
-     * because it would time out while many of them are starting.
+     * Runs the pgbaton command against the lab. With privileges it runs at a higher priority than
+     * the lab's JVMs, because it would time out while many of them are starting.
      */
     public static String cli(Lab lab, String... arguments) {
         return cli(lab, Map.of(), arguments);
@@ -101,7 +102,11 @@ public final class LabAdoption {
      * starts.
      */
     public static String cli(Lab lab, Map<String, String> environment, String... arguments) {
-        List<String> command = new ArrayList<>(List.of("nice", "-n", "-10", "env"));
+        List<String> command = new ArrayList<>();
+        if (Machine.privileged()) {
+            command.addAll(List.of("nice", "-n", "-10"));
+        }
+        command.add("env");
         environment.forEach((name, value) -> command.add(name + "=" + value));
         command.addAll(lab.command().words());
         command.addAll(

@@ -126,9 +126,12 @@ public final class LabClusterFile {
         StringBuilder lines = new StringBuilder();
         for (PostgresServer node : nodes) {
             lines.append(
-                    "    - { name: %s, host: %s, port: 5432, region: %s, priority: 100 }\n"
+                    "    - { name: %s, host: %s, port: %d, region: %s, priority: 100 }\n"
                             .formatted(
-                                    node.name(), node.address(), REGIONS.get(nodes.indexOf(node))));
+                                    node.name(),
+                                    node.address(),
+                                    PostgresServer.PORT,
+                                    REGIONS.get(nodes.indexOf(node))));
         }
         return """
         apiVersion: pgbaton.io/v1
@@ -187,7 +190,7 @@ public final class LabClusterFile {
         return """
             - name: rw
               type: pgbouncer
-              admin: "%s:6432"
+              admin: "%s:%d"
               databases: [orders]
               route: primary
               fragment: %s
@@ -195,6 +198,7 @@ public final class LabClusterFile {
         %s"""
                 .formatted(
                         pool.address(),
+                        PgBouncerServer.PORT,
                         pool.fragment(),
                         Role.CONTROL.user(),
                         secrets.file(Role.CONTROL),

@@ -2,7 +2,9 @@ package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.forward.GatewayForward;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
+import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -28,12 +30,16 @@ final class LabTour {
         Screen.detail(
                 "./pgbaton lab kill pg1              kill a host (also: freeze, cut, start...)");
         Screen.detail(
-                "./pgbaton toolbox psql \"host=127.0.0.21 port=6432 dbname=orders user=app"
+                (Machine.privileged() ? "./pgbaton toolbox " : lab.programs().folder())
+                        + "psql \"host=127.0.0.21 port="
+                        + PgBouncerServer.PORT
+                        + " dbname=orders user=app"
                         + " password=$(cat "
                         + RunFolder.seenFromOutside(lab.run().secrets().resolve(Role.APP.user()))
                         + ")\"");
         for (PostgresServer node : lab.nodes()) {
-            Screen.detail("%s at %s:5432".formatted(node.name(), node.address()));
+            Screen.detail(
+                    "%s at %s:%d".formatted(node.name(), node.address(), PostgresServer.PORT));
         }
         Screen.detail("logs: " + RunFolder.seenFromOutside(lab.run().logs()));
         Screen.detail("./pgbaton lab down                  stop the lab");

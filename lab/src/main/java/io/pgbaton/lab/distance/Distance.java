@@ -2,10 +2,10 @@ package io.pgbaton.lab.distance;
 
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Launch;
 import io.pgbaton.lab.host.Priority;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class Distance implements AutoCloseable {
     private static final String TABLE = "100";
     private static final Duration START = Duration.ofSeconds(20);
 
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
     private final ServerProcess processes;
     private final RunFolder run;
     private final Path classes;
@@ -43,8 +43,8 @@ public final class Distance implements AutoCloseable {
      *
      * @param classes the directory of the lab's compiled classes
      */
-    public Distance(RunCgroups cgroups, ServerProcess processes, RunFolder run, Path classes) {
-        this.cgroups = cgroups;
+    public Distance(HostGroups groups, ServerProcess processes, RunFolder run, Path classes) {
+        this.groups = groups;
         this.processes = processes;
         this.run = run;
         this.classes = classes;
@@ -112,7 +112,7 @@ public final class Distance implements AutoCloseable {
     public void close() {
         mangle("-F");
         mangle("-X");
-        cgroups.host(SERVER).kill();
+        groups.host(SERVER).kill();
         if (Commands.run("ip", "-o", "link", "show").contains(": " + DEVICE + ":")) {
             Commands.run("ip", "link", "del", DEVICE);
         }
@@ -163,11 +163,11 @@ public final class Distance implements AutoCloseable {
 
     /** Returns an iptables rule that matches the first packet of a host's outgoing connections. */
     private String[] opening(String host, String... rest) {
-        cgroups.host(host).create();
+        groups.host(host).create();
         return Stream.concat(
                         Stream.of("-A", "OUTPUT", "-m", "conntrack", "--ctstate", "NEW"),
                         Stream.concat(
-                                Stream.of("-m", "cgroup", "--path", cgroups.matchPath(host)),
+                                Stream.of("-m", "cgroup", "--path", groups.matchPath(host)),
                                 Stream.of(rest)))
                 .toArray(String[]::new);
     }

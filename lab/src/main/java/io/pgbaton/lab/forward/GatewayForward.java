@@ -2,22 +2,25 @@ package io.pgbaton.lab.forward;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.Launch;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.host.ServerProcess;
+import io.pgbaton.lab.server.ServiceKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Makes the lab's gateway reachable from a browser on this machine. */
 public final class GatewayForward {
 
     private static final String NAME = "door";
+    private static final String LOOPBACK = "127.0.0.1";
     private static final String GATEWAY = "127.0.0.81";
-    private static final int PORT = 8080;
+    private static final int PORT = ServiceKind.GATEWAY.port();
     private static final Duration SOON = Duration.ofSeconds(30);
 
     /**
@@ -31,32 +34,42 @@ public final class GatewayForward {
     private GatewayForward() {}
 
     /**
-     * Returns the URL of the web page. If the lab has its own network namespace, also starts a
-     * {@link PortForward} into it, which stops with the lab.
+     * Returns the URL of the web page. If the lab has its own network namespace, or {@code
+     * PGBATON_CONSOLE} names another address, also starts a {@link PortForward}, which stops with
+     * the lab.
      */
     public static String open(Lab lab) {
         Path outside = Path.of("/proc/self/fd", Integer.toString(OUTSIDE));
-        if (!"own".equals(System.getenv("PGBATON_NETWORK")) || !Files.exists(outside)) {
+        boolean ownNetwork =
+                "own".equals(System.getenv("PGBATON_NETWORK")) && Files.exists(outside);
+        String requested = System.getenv("PGBATON_CONSOLE");
+        if (!ownNetwork && requested == null) {
             return address(lab, GATEWAY, PORT);
         }
-        RunCgroups cgroups = new RunCgroups(lab.run().name());
+        String[] listen = (requested == null ? LOOPBACK + ":" + PORT : requested).split(":", -1);
+        HostGroups groups = new HostGroups(lab.run());
         Path port = lab.run().pids().resolve(NAME + ".port");
-        String self = "/proc/" + ProcessHandle.current().pid();
-        new ServerProcess(cgroups, lab.run().pids())
-                .start(
-                        NAME,
-                        NAME,
-                        Launch.asRoot(command(self, port, lab.checkout())),
-                        lab.run().log(NAME));
+        List<String> command = new ArrayList<>(ownNetwork ? outsideTheLab() : List.of());
+        command.addAll(java(lab.checkout()));
+        command.addAll(
+                List.of(listen[0], listen[1], port.toString(), GATEWAY, Integer.toString(PORT)));
+        if (ownNetwork) {
+            command.add(Integer.toString(INSIDE));
+        }
+        new ServerProcess(groups, lab.run().pids())
+                .start(NAME, NAME, Launch.asRoot(command), lab.run().log(NAME));
         Await.until("the port forwarding to the gateway", SOON, () -> Files.exists(port));
         try {
-            return address(lab, "127.0.0.1", Integer.parseInt(Files.readString(port)));
+            String host = listen[0].equals("0.0.0.0") ? LOOPBACK : listen[0];
+            return address(lab, host, Integer.parseInt(Files.readString(port)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<String> command(String self, Path port, Path checkout) {
+    /** Returns the prefix that runs a command in the machine's network namespace. */
+    private static List<String> outsideTheLab() {
+        String self = "/proc/" + ProcessHandle.current().pid();
         return List.of(
                 "sh",
                 "-c",
@@ -64,7 +77,11 @@ public final class GatewayForward {
                 "-",
                 self + "/ns/net",
                 "nsenter",
-                "--net=" + self + "/fd/" + OUTSIDE,
+                "--net=" + self + "/fd/" + OUTSIDE);
+    }
+
+    private static List<String> java(Path checkout) {
+        return List.of(
                 "java",
                 "-Xmx16m",
                 "-XX:+UseSerialGC",
@@ -72,12 +89,7 @@ public final class GatewayForward {
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 checkout.resolve("lab/target/classes").toString(),
-                PortForward.class.getName(),
-                Integer.toString(PORT),
-                port.toString(),
-                Integer.toString(INSIDE),
-                GATEWAY,
-                Integer.toString(PORT));
+                PortForward.class.getName());
     }
 
     private static String address(Lab lab, String host, int port) {

@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * A separate process that listens on the machine's loopback interface and forwards connections into
- * the lab's network namespace. This works because a socket stays in the namespace in which it was
- * created (setns(2)).
+ * A separate process that listens on an address of the machine and forwards connections to the lab.
+ * That also works into the lab's network namespace, because a socket stays in the namespace in
+ * which it was created (setns(2)).
  */
 public final class PortForward {
 
@@ -26,15 +26,19 @@ public final class PortForward {
     /**
      * Forwards connections until killed.
      *
-     * @param arguments the preferred listening port, the file to which the actual port is written,
-     *     the file descriptor of the lab's network namespace, and the target host and port
+     * @param arguments the listening address and the preferred port, the file to which the actual
+     *     port is written, the target host and port, and the file descriptor of the lab's network
+     *     namespace if it has one
      */
     public static void main(String[] arguments) throws IOException {
-        ServerSocket outside = listen(Integer.parseInt(arguments[0]));
-        enter(Integer.parseInt(arguments[2]));
+        ServerSocket outside =
+                listen(InetAddress.getByName(arguments[0]), Integer.parseInt(arguments[1]));
+        if (arguments.length > 5) {
+            enter(Integer.parseInt(arguments[5]));
+        }
         InetSocketAddress inside =
                 new InetSocketAddress(arguments[3], Integer.parseInt(arguments[4]));
-        Path file = Path.of(arguments[1]);
+        Path file = Path.of(arguments[2]);
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.writeString(fresh, Integer.toString(outside.getLocalPort()));
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
@@ -45,12 +49,11 @@ public final class PortForward {
         }
     }
 
-    private static ServerSocket listen(int wanted) throws IOException {
-        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+    private static ServerSocket listen(InetAddress address, int wanted) throws IOException {
         try {
-            return new ServerSocket(wanted, 50, loopback);
+            return new ServerSocket(wanted, 50, address);
         } catch (IOException e) {
-            return new ServerSocket(0, 50, loopback);
+            return new ServerSocket(0, 50, address);
         }
     }
 

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
  * One cgroup v2 directory. Writing {@code cgroup.kill} kills all its processes atomically, and
  * {@code cgroup.freeze} suspends them (Linux, Documentation/admin-guide/cgroup-v2.rst).
  */
-public record Cgroup(Path folder) {
+public record Cgroup(Path folder) implements ProcessGroup {
     private static final String USED = "usage_usec ";
 
-    /** Creates the cgroup if it does not exist. */
+    @Override
     public Cgroup create() {
         try {
             Files.createDirectories(folder);
@@ -30,18 +30,22 @@ public record Cgroup(Path folder) {
         }
     }
 
+    @Override
     public Cgroup child(String name) {
         return new Cgroup(folder.resolve(name));
     }
 
-    /**
-     * Sends SIGKILL to all processes in this cgroup and its descendants at once, even if they are
-     * frozen.
-     */
+    @Override
+    public Path members() {
+        return folder.resolve("cgroup.procs");
+    }
+
+    @Override
     public void kill() {
         write("cgroup.kill", "1");
     }
 
+    @Override
     public void freeze() {
         write("cgroup.freeze", "1");
     }
@@ -50,21 +54,23 @@ public record Cgroup(Path folder) {
      * Resumes the cgroup's processes. A frozen cgroup stays frozen after a kill, until this is
      * called.
      */
+    @Override
     public void thaw() {
         write("cgroup.freeze", "0");
     }
 
     /** Returns whether a freeze has been requested. */
+    @Override
     public boolean frozen() {
         return read("cgroup.freeze").strip().equals("1");
     }
 
-    /** Returns whether this cgroup or a descendant contains a live process. */
+    @Override
     public boolean populated() {
         return read("cgroup.events").lines().anyMatch("populated 1"::equals);
     }
 
-    /** Returns the processes in this cgroup, excluding those in its descendants. */
+    @Override
     public List<Long> pids() {
         return read("cgroup.procs").lines().map(Long::valueOf).toList();
     }
@@ -83,7 +89,7 @@ public record Cgroup(Path folder) {
                 .orElse(Duration.ZERO);
     }
 
-    /** Deletes this cgroup and its descendants, which must contain no processes. */
+    @Override
     public void remove() {
         try (Stream<Path> below = Files.list(folder)) {
             below.filter(Files::isDirectory).forEach(path -> new Cgroup(path).remove());

@@ -34,14 +34,7 @@ public final class Commands {
 
     /** Runs a command as the postgres user, with the given text as its standard input. */
     public static String runAsPostgres(String input, List<String> command) {
-        List<String> whole =
-                new ArrayList<>(
-                        List.of(
-                                "setpriv",
-                                "--reuid=postgres",
-                                "--regid=postgres",
-                                "--init-groups"));
-        whole.add("--");
+        List<String> whole = new ArrayList<>(Machine.asPostgres());
         whole.addAll(command);
         return run(input, whole);
     }

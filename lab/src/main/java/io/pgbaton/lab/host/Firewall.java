@@ -17,7 +17,7 @@ public final class Firewall {
     private static final Pattern CONNECTION =
             Pattern.compile("\\S+ \\d+ +\\d+ +\\S+:(\\d+) +\\S+:\\d+ .*");
 
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
     private final boolean allowed;
 
     /**
@@ -26,8 +26,8 @@ public final class Firewall {
      * @param allowed whether the lab has its own network namespace; the machine's rules are never
      *     changed
      */
-    public Firewall(RunCgroups cgroups, boolean allowed) {
-        this.cgroups = cgroups;
+    public Firewall(HostGroups groups, boolean allowed) {
+        this.groups = groups;
         this.allowed = allowed;
     }
 
@@ -129,7 +129,7 @@ public final class Firewall {
     }
 
     private List<Integer> clientPorts(String host) {
-        List<String> pids = cgroups.host(host).pids().stream().map(p -> "pid=" + p + ",").toList();
+        List<String> pids = groups.host(host).pids().stream().map(p -> "pid=" + p + ",").toList();
         return Commands.run("ss", "-H", "-t", "-n", "-p")
                 .lines()
                 .filter(line -> pids.stream().anyMatch(line::contains))
@@ -144,8 +144,8 @@ public final class Firewall {
     }
 
     private String path(String host) {
-        cgroups.host(host).create();
-        return cgroups.matchPath(host);
+        groups.host(host).create();
+        return groups.matchPath(host);
     }
 
     private static String in(String host) {
@@ -179,7 +179,7 @@ public final class Firewall {
         if (!allowed) {
             throw new LabFailure(
                     "this lab uses the machine's own network, whose firewall rules it never changes",
-                    "Start the lab without --no-netns to simulate network partitions or latency.");
+                    "Start the lab as root, without --no-netns, to simulate network partitions or latency.");
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The parameters for starting a server process.
  *
  * @param command the server's command line
- * @param user the operating system user to run it as
+ * @param asPostgres whether the owner of the databases runs it, instead of the user of the lab
  * @param environment environment variables in addition to PATH, HOME and LANG
  * @param priority its scheduling priority
  * @param mounts the arguments of each {@code mount} command to run in the process's private mount
@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  */
 public record Launch(
         List<String> command,
-        String user,
+        boolean asPostgres,
         Map<String, String> environment,
         Priority priority,
         List<List<String>> mounts) {
 
     public static Launch asRoot(List<String> command) {
-        return new Launch(command, "root", Map.of(), Priority.USUAL, List.of());
+        return new Launch(command, false, Map.of(), Priority.USUAL, List.of());
     }
 
     /**
@@ -31,11 +31,11 @@ public record Launch(
      * root.
      */
     public static Launch asPostgres(List<String> command) {
-        return new Launch(command, "postgres", Map.of(), Priority.USUAL, List.of());
+        return new Launch(command, true, Map.of(), Priority.USUAL, List.of());
     }
 
     public Launch with(Priority other) {
-        return new Launch(command, user, environment, other, mounts);
+        return new Launch(command, asPostgres, environment, other, mounts);
     }
 
     /**
@@ -54,7 +54,7 @@ public record Launch(
     private Launch mounting(String... arguments) {
         return new Launch(
                 command,
-                user,
+                asPostgres,
                 environment,
                 priority,
                 Stream.concat(mounts.stream(), Stream.of(List.of(arguments))).toList());

@@ -9,7 +9,7 @@ import java.util.List;
  * wakes up runs immediately instead of waiting for a busy process's time slice. The highest
  * priorities go to servers that all others wait for and that work only briefly. The kernel reserves
  * 5 % of the CPU time for all other processes. If the machine does not permit the class, a nice
- * value of -10 is used.
+ * value of -10 is used. A lab without privileges starts all servers with the normal priority.
  */
 public enum Priority {
     /** The highest priority, for servers that all others wait for: etcd and PgBouncer. */
@@ -44,7 +44,7 @@ public enum Priority {
 
     /** Returns a script for {@code sh -c} that executes its arguments with this priority. */
     public String script() {
-        return rank == 0
+        return rank == 0 || !Machine.privileged()
                 ? "exec \"$@\""
                 : "if chrt --rr %d true 2>/dev/null; then exec %s\"$@\"; fi;"
                                 .formatted(rank, onceSettled ? "" : "chrt --rr " + rank + " ")

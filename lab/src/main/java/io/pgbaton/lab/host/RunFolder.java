@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 /** The directory of one lab run, with its data, secrets, logs and state. */
 public record RunFolder(Path folder) {
     /**
-     * The parent directory of all runs inside the toolbox. The entry script bind-mounts it from the
+     * The parent directory of all runs. In the toolbox, the entry script bind-mounts it from the
      * cache directory.
      */
-    public static final Path RUNS = Path.of("/var/lib/pgbaton");
+    public static final Path RUNS = Path.of(System.getProperty("lab.runs", "/var/lib/pgbaton"));
 
     /**
      * The directory for files that are reused between runs: database templates, formatted Kafka
      * storage and JVM caches.
      */
-    public static final Path DATA = Path.of("/var/cache/pgbaton");
+    public static final Path DATA = Path.of(System.getProperty("lab.data", "/var/cache/pgbaton"));
 
     private static final Path CURRENT = RUNS.resolve("current");
     private static final int KEPT_RUNS = 8;

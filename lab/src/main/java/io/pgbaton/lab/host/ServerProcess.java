@@ -13,24 +13,26 @@ import java.util.Optional;
 /**
  * Starts server processes on simulated hosts.
  *
- * <p>Each server runs under its own {@code tini -s}, which is outside the host's cgroup, so it
+ * <p>Each server runs under its own {@code tini -s}, which is outside the host's group, so it
  * survives the host's death and reaps the orphans immediately. A slow PID 1 would leave zombies for
  * seconds, and PostgreSQL refuses to start while its lock file names a process that appears to be
  * alive. Each server has its own session, so Ctrl-C in the terminal does not reach it.
  */
 public final class ServerProcess {
+    /** A shell command with which the shell joins the group whose members are in the file $1. */
+    private static final String JOIN = ProcessGroup.memberLine("$$") + " >>\"$1\"";
+
     /**
      * A script for {@code sh -c} that runs a server under its supervisor. The arguments are {@link
      * #places}, then the command.
      */
     public static final String SUPERVISE =
-            "echo $$ >\"$1\" && shift && exec setsid tini -s -- sh -c"
-                    + " 'echo $$ >\"$1\" && echo $$ >\"$2\" && shift 2 && exec \"$@\"' - \"$@\"";
+            JOIN
+                    + " && shift && exec setsid tini -s -- sh -c '"
+                    + JOIN
+                    + " && echo $$ >\"$2\" && shift 2 && exec \"$@\"' - \"$@\"";
 
-    private static final String PATH =
-            "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
     private final Path pids;
 
     /**
@@ -38,17 +40,16 @@ public final class ServerProcess {
      *
      * @param pids the directory for pid files
      */
-    public ServerProcess(RunCgroups cgroups, Path pids) {
-        this.cgroups = cgroups;
+    public ServerProcess(HostGroups groups, Path pids) {
+        this.groups = groups;
         this.pids = pids;
     }
 
     /** Starts a server, and returns its supervisor process, which exits when the server does. */
     public Process start(String name, String host, Launch launch, Path log) {
-        Cgroup cgroup = cgroups.host(host).create();
-        cgroup.thaw();
+        groups.host(host).create().thaw();
         List<String> command = new ArrayList<>();
-        cgroups.supervisors().create();
+        groups.supervisors().create();
         command.addAll(List.of("sh", "-c", SUPERVISE, "-"));
         command.addAll(places(name, host));
         command.addAll(launch.priority().words());
@@ -64,14 +65,8 @@ public final class ServerProcess {
                             script,
                             "-"));
         }
-        if (!launch.user().equals("root")) {
-            command.addAll(
-                    List.of(
-                            "setpriv",
-                            "--reuid=" + launch.user(),
-                            "--regid=" + launch.user(),
-                            "--init-groups",
-                            "--"));
+        if (launch.asPostgres()) {
+            command.addAll(Machine.asPostgres());
         }
         command.addAll(launch.command());
         return spawn(name, command, launch.environment(), log);
@@ -86,12 +81,12 @@ public final class ServerProcess {
 
     /**
      * Returns the files to which process ids are written at a server's start: the supervisors'
-     * cgroup, the host's cgroup, and the server's pid file.
+     * group, the host's group, and the server's pid file.
      */
     public List<String> places(String name, String host) {
         return List.of(
-                procs(cgroups.supervisors()),
-                procs(cgroups.host(host)),
+                members(groups.supervisors()),
+                members(groups.host(host)),
                 pids.resolve(name).toString());
     }
 
@@ -101,9 +96,9 @@ public final class ServerProcess {
                 List.of(
                         "sh",
                         "-c",
-                        "echo $$ >\"$1\" && exec setsid sleep infinity",
+                        JOIN + " && exec setsid sleep infinity",
                         "-",
-                        procs(cgroups.network().create()));
+                        members(groups.network().create()));
         return spawn("network", command, Map.of(), log);
     }
 
@@ -118,12 +113,12 @@ public final class ServerProcess {
 
     /**
      * Returns a server's process id, or empty if it is not running. The pid file is trusted only if
-     * that process is in the host's cgroup.
+     * that process is in the host's group.
      */
     public Optional<Long> pid(String name, String host) {
         try {
             long pid = Long.parseLong(Files.readString(pids.resolve(name)).strip());
-            return cgroups.host(host).pids().contains(pid) ? Optional.of(pid) : Optional.empty();
+            return groups.host(host).pids().contains(pid) ? Optional.of(pid) : Optional.empty();
         } catch (NoSuchFileException | NumberFormatException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -132,15 +127,16 @@ public final class ServerProcess {
         }
     }
 
-    private static String procs(Cgroup cgroup) {
-        return cgroup.folder().resolve("cgroup.procs").toString();
+    private static String members(ProcessGroup group) {
+        return group.members().toString();
     }
 
     private static Process spawn(
             String name, List<String> command, Map<String, String> environment, Path log) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().clear();
-        builder.environment().putAll(Map.of("PATH", PATH, "HOME", "/", "LANG", "C.UTF-8"));
+        builder.environment()
+                .putAll(Map.of("PATH", Machine.searchPath(), "HOME", "/", "LANG", "C.UTF-8"));
         builder.environment().putAll(environment);
         builder.directory(new File("/"));
         builder.redirectInput(new File("/dev/null"));

@@ -1,4 +1,7 @@
-/** Simulates hosts with cgroups, runs processes on them, and controls the network between them. */
+/**
+ * Simulates hosts with cgroups or process trees, runs processes on them, and controls the network
+ * between them.
+ */
 @NullMarked
 package io.pgbaton.lab.host;
 

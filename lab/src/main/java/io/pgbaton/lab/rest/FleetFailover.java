@@ -7,7 +7,7 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.SmallCluster;
 import io.pgbaton.lab.host.Await;
-import io.pgbaton.lab.host.RunCgroups;
+import io.pgbaton.lab.host.HostGroups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,9 +38,9 @@ public final class FleetFailover {
                                 oldPrimaries.put(
                                         cluster,
                                         etcd.get(Key.topology(cluster)).orElseThrow().primary()));
-        RunCgroups cgroups = new RunCgroups(lab.run().name());
+        HostGroups groups = new HostGroups(lab.run());
         Instant killed = Instant.now();
-        oldPrimaries.values().forEach(node -> cgroups.host(node).kill());
+        oldPrimaries.values().forEach(node -> groups.host(node).kill());
         Map<String, Duration> took = new TreeMap<>();
         oldPrimaries.forEach(
                 (cluster, old) -> {

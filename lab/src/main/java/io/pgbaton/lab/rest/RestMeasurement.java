@@ -7,8 +7,8 @@ import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.SmallCluster;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.RunCgroups;
 import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public final class RestMeasurement {
     private final Lab lab;
     private final List<SmallCluster> further;
     private final EtcdJsonClient etcd;
-    private final RunCgroups cgroups;
+    private final HostGroups groups;
 
     /** The number of standbys, by cluster. */
     private final Map<String, Integer> standbys = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ public final class RestMeasurement {
         this.lab = lab;
         this.further = List.copyOf(further);
         this.etcd = new EtcdJsonClient(lab);
-        this.cgroups = new RunCgroups(lab.run().name());
+        this.groups = new HostGroups(lab.run());
         standbys.put(LabClusterFile.CLUSTER, lab.nodes().size() - 1);
         further.forEach(cluster -> standbys.put(cluster.name(), cluster.nodes().size() - 1));
     }
@@ -152,7 +152,7 @@ public final class RestMeasurement {
     }
 
     private Part part(String name, Stream<String> hosts) {
-        return new Part(name, hosts.map(cgroups::host).toList());
+        return new Part(name, hosts.map(groups::cgroup).toList());
     }
 
     private static void pass(Duration time) {

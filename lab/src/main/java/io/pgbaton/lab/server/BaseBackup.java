@@ -37,6 +37,7 @@ final class BaseBackup {
                         node.programs() + "pg_basebackup",
                         "--pgdata=" + data,
                         "--host=" + from.address(),
+                        "--port=" + PostgresServer.PORT,
                         "--username=" + Role.REPLICATION.user(),
                         "--wal-method=stream",
                         "--checkpoint=fast",

@@ -40,7 +40,7 @@ public record ClientAccess(RunFolder run) {
                 "PGBATON_MONITORS",
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(ServiceKind.HEALTH_MONITOR::address)
-                        .map(address -> scheme + address + ":8081")
+                        .map(address -> scheme + address + ":" + ServiceKind.HEALTH_MONITOR.port())
                         .collect(Collectors.joining(",")));
         if (certificates().made()) {
             environment.putAll(http());

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.Launch;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import java.net.InetSocketAddress;
@@ -25,11 +26,13 @@ public record EtcdServer(
         int roundTrip,
         RunFolder run)
         implements Server {
+    private static final int CLIENT_PORT = Machine.port(2379);
+    private static final int PEER_PORT = Machine.port(2380);
 
     /** The name and address by which a member's peers know it. */
     public record Member(String name, String address) {
         String peer(String scheme) {
-            return name + "=" + scheme + "://" + address + ":2380";
+            return name + "=" + scheme + "://" + address + ":" + PEER_PORT;
         }
     }
 
@@ -39,12 +42,12 @@ public record EtcdServer(
 
     @Override
     public List<InetSocketAddress> addresses() {
-        return List.of(client(), new InetSocketAddress(address, 2380));
+        return List.of(client(), new InetSocketAddress(address, PEER_PORT));
     }
 
     /** Returns the address for client connections. */
     public InetSocketAddress client() {
-        return new InetSocketAddress(address, 2379);
+        return new InetSocketAddress(address, CLIENT_PORT);
     }
 
     @Override
@@ -56,7 +59,7 @@ public record EtcdServer(
     public Launch launch() {
         String peers = members.stream().map(m -> m.peer(scheme())).collect(Collectors.joining(","));
         String client = clientUrl();
-        String peer = scheme() + "://" + address + ":2380";
+        String peer = scheme() + "://" + address + ":" + PEER_PORT;
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -96,7 +99,7 @@ public record EtcdServer(
 
     /** Returns the URL that is advertised to clients. */
     public String clientUrl() {
-        return scheme() + "://" + address + ":2379";
+        return scheme() + "://" + address + ":" + CLIENT_PORT;
     }
 
     /**

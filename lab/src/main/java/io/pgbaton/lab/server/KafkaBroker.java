@@ -3,6 +3,7 @@ package io.pgbaton.lab.server;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Launch;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record KafkaBroker(String name, String address, Path jars, boolean trains, RunFolder run)
         implements Server {
-    private static final int PORT = 9092;
+    private static final int PORT = Machine.port(9092);
     private static final String CLUSTER_ID = "cGdiYXRvbi1sYWItMDAwMQ";
     private static final String STARTED = "Kafka Server started";
 

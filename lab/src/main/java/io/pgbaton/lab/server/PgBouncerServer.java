@@ -1,7 +1,7 @@
 package io.pgbaton.lab.server;
 
-import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.Launch;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -34,7 +34,8 @@ public record PgBouncerServer(
         Secrets secrets,
         RunFolder run)
         implements Server {
-    private static final int PORT = 6432;
+    /** The port of every PgBouncer. */
+    public static final int PORT = Machine.port(6432);
 
     @Override
     public String host() {
@@ -65,14 +66,14 @@ public record PgBouncerServer(
                 folder.resolve("users"),
                 user(Role.APP) + user(Role.CONTROL) + user(Role.MONITOR),
                 true);
-        Commands.run("chown", "root:root", folder.toString());
     }
 
     @Override
     public Launch launch() {
-        return Launch.asPostgres(List.of("pgbouncer", configuration().toString()))
-                .withHostsFile(new LabNames(run).poolHosts())
-                .with(Priority.AWAITED);
+        Launch launch =
+                Launch.asPostgres(List.of("pgbouncer", configuration().toString()))
+                        .with(Priority.AWAITED);
+        return Machine.privileged() ? launch.withHostsFile(new LabNames(run).poolHosts()) : launch;
     }
 
     @Override

@@ -86,7 +86,7 @@ public record PgbatonService(
         }
         Map<String, String> environment = new TreeMap<>(new ClientAccess(run).service(host()));
         environment.put("XDG_CACHE_HOME", new LabNames(run).cache(name()).toString());
-        return new Launch(command, "root", environment, kind.priority(), List.of());
+        return new Launch(command, false, environment, kind.priority(), List.of());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ public record PostgresPrograms(RunFolder run) {
     /** The next major version, which the toolbox also has. */
     public static final int NEXT = 18;
 
-    private static final String FOLDER = "/usr/lib/postgresql/%d/bin/";
+    private static final String FOLDER = Machine.installed("/usr/lib/postgresql/%d/bin/");
 
     /** Makes the run's nodes use a major version. */
     public void use(int version) {

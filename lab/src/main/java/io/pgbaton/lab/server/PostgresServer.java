@@ -4,6 +4,7 @@ import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Launch;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -37,7 +38,8 @@ public record PostgresServer(
         Secrets secrets,
         RunFolder run)
         implements Server {
-    private static final int PORT = 5432;
+    /** The port of every node. */
+    public static final int PORT = Machine.port(5432);
 
     @Override
     public String host() {
@@ -52,16 +54,7 @@ public record PostgresServer(
     @Override
     public void prepare() {
         Path folder = run.make(run.of(name));
-        Commands.run(
-                "install",
-                "-d",
-                "-m",
-                "755",
-                "-o",
-                "postgres",
-                "-g",
-                "postgres",
-                sockets().toString());
+        run.make(sockets());
         if (patroni != null) {
             prepareForPatroni(folder, patroni);
             return;
@@ -79,7 +72,7 @@ public record PostgresServer(
                     PostgresSettings.primaryConnection(
                             name, new LabNames(run).in(upstream.get()), secrets.passFile()));
         }
-        Commands.run("chown", "-R", "postgres:postgres", folder.toString());
+        Machine.giveToPostgres(folder);
     }
 
     /**
@@ -94,7 +87,7 @@ public record PostgresServer(
         Path passFile = folder.resolve("pgpass");
         Secrets.writePrivately(
                 patroniFile(), PatroniSettings.node(this, etcd, data(), sockets(), passFile), true);
-        Commands.run("chown", "-R", "postgres:postgres", folder.toString());
+        Machine.giveToPostgres(folder);
     }
 
     /**
@@ -104,7 +97,7 @@ public record PostgresServer(
     public void reclone(PostgresServer from) {
         BaseBackup.take(this, from, data());
         write("postgresql.conf", settings());
-        Commands.run("chown", "-R", "postgres:postgres", data().toString());
+        Machine.giveToPostgres(data());
     }
 
     @Override
@@ -151,12 +144,32 @@ public record PostgresServer(
             statements.append(
                     "ALTER ROLE %s PASSWORD '%s';\n".formatted(role.user(), secrets.scram(role)));
         }
-        template().psql(sockets().toString(), "postgres", statements.toString());
+        template().psql(new LocalSocket(sockets()), "postgres", statements.toString());
+    }
+
+    /**
+     * Removes the System V shared memory segment that this node's server has left after it was
+     * killed. In the toolbox, such segments disappear with the IPC namespace.
+     */
+    public void removeSharedMemory() {
+        if (Machine.privileged()) {
+            return;
+        }
+        try {
+            // The seventh line has the segment's key and id (PostgreSQL's pidfile.h).
+            Files.readAllLines(data().resolve("postmaster.pid")).stream()
+                    .skip(6)
+                    .findFirst()
+                    .map(line -> line.strip().split(" ", -1)[0])
+                    .ifPresent(key -> Commands.run("ipcrm", "--shmem-key", key));
+        } catch (IOException | LabFailure e) {
+            // The server was stopped cleanly, or the segment is already gone.
+        }
     }
 
     /** Runs statements in database postgres as the superuser, over this node's own socket. */
     public void asSuperuser(String statements) {
-        template().psql(sockets().toString(), "postgres", statements);
+        template().psql(new LocalSocket(sockets()), "postgres", statements);
     }
 
     /** Connects directly to this node, bypassing the pools. */

@@ -1,13 +1,14 @@
 package io.pgbaton.lab.server;
 
+import io.pgbaton.lab.host.Machine;
 import java.nio.file.Path;
 
 /** The configuration files of the lab's PostgreSQL nodes. */
 final class PostgresSettings {
 
     private static final String ACCESS =
-            """
-        local  all          postgres                          peer
+            LocalSocket.access()
+                    + """
         host   replication  pgbaton,pgbaton_repl  127.0.0.0/8  scram-sha-256
         host   all          pgbaton_repl  127.0.0.0/8  scram-sha-256
         host   all          pgbaton,pgbaton_monitor  127.0.0.0/8  scram-sha-256
@@ -38,7 +39,7 @@ final class PostgresSettings {
         return """
         cluster_name = '%s'
         listen_addresses = '%s'
-        port = 5432
+        port = %d
         unix_socket_directories = '%s'
         max_connections = 100
         max_prepared_transactions = 2
@@ -68,7 +69,11 @@ final class PostgresSettings {
         log_timezone = UTC
         timezone = UTC
         """
-                .formatted(name, address, sockets);
+                        .formatted(
+                                name, address, PostgresServer.PORT, new LocalSocket(sockets).host())
+                // Without the toolbox's own /dev/shm, a killed server would leave its segments
+                // there.
+                + (Machine.privileged() ? "" : "dynamic_shared_memory_type = mmap\n");
     }
 
     /**
@@ -91,10 +96,15 @@ final class PostgresSettings {
     /** Returns the {@code primary_conninfo} line for a standby. */
     static String primaryConnection(String name, String upstream, Path passFile) {
         return """
-        primary_conninfo = 'host=%s port=5432 user=%s passfile=%s application_name=%s \
+        primary_conninfo = 'host=%s port=%d user=%s passfile=%s application_name=%s \
         connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3 \
         tcp_user_timeout=3000 options=--wal_sender_timeout=3s dbname=postgres'
         """
-                .formatted(upstream, Secrets.Role.REPLICATION.user(), passFile, name);
+                .formatted(
+                        upstream,
+                        PostgresServer.PORT,
+                        Secrets.Role.REPLICATION.user(),
+                        passFile,
+                        name);
     }
 }

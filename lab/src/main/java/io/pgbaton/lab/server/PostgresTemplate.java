@@ -2,6 +2,7 @@ package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.io.IOException;
@@ -57,19 +58,10 @@ record PostgresTemplate(String programs) {
     private void build(Path template) {
         Path work = RunFolder.DATA.resolve("postgres.new-" + ProcessHandle.current().pid());
         String data = work.resolve("data").toString();
-        String sockets = work.resolve("sockets").toString();
+        LocalSocket socket = new LocalSocket(work);
         Commands.run("rm", "-rf", work.toString());
-        Commands.run(
-                "install",
-                "-d",
-                "-m",
-                "700",
-                "-o",
-                "postgres",
-                "-g",
-                "postgres",
-                work.toString(),
-                sockets);
+        Commands.run("install", "-d", "-m", "700", work.toString());
+        Machine.giveToPostgres(work);
         try {
             asPostgres(
                     programs + "initdb",
@@ -82,7 +74,12 @@ record PostgresTemplate(String programs) {
                     "--auth-local=peer",
                     "--auth-host=scram-sha-256",
                     "--no-sync");
-            String options = OPTIONS + " -c unix_socket_directories=" + sockets;
+            if (!Machine.privileged()) {
+                Files.writeString(Path.of(data, "pg_hba.conf"), LocalSocket.access());
+                Files.writeString(Path.of(data, "pg_ident.conf"), LocalSocket.userMap());
+            }
+            String options =
+                    "%s -p %d -k %s".formatted(OPTIONS, PostgresServer.PORT, socket.host());
             asPostgres(
                     programs + "pg_ctl",
                     "--pgdata=" + data,
@@ -91,8 +88,8 @@ record PostgresTemplate(String programs) {
                     "--log=" + work.resolve("log"),
                     "start");
             try {
-                psql(sockets, "postgres", ROLES);
-                psql(sockets, "postgres", "CREATE DATABASE orders OWNER app;\n");
+                psql(socket, "postgres", ROLES);
+                psql(socket, "postgres", "CREATE DATABASE orders OWNER app;\n");
             } finally {
                 asPostgres(
                         programs + "pg_ctl", "--pgdata=" + data, "--wait", "--mode=fast", "stop");
@@ -110,7 +107,7 @@ record PostgresTemplate(String programs) {
     }
 
     /** Runs statements over a node's own socket, where the superuser needs no password. */
-    void psql(String sockets, String database, String statements) {
+    void psql(LocalSocket socket, String database, String statements) {
         Commands.runAsPostgres(
                 statements,
                 List.of(
@@ -118,7 +115,8 @@ record PostgresTemplate(String programs) {
                         "--no-psqlrc",
                         "--quiet",
                         "--set=ON_ERROR_STOP=1",
-                        "--host=" + sockets,
+                        "--host=" + socket.host(),
+                        "--port=" + PostgresServer.PORT,
                         "--username=postgres",
                         "--dbname=" + database));
     }

@@ -1,7 +1,9 @@
 package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.Priority;
+import io.pgbaton.lab.host.ProcessGroup;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import java.nio.file.Path;
@@ -58,8 +60,8 @@ public record RestartScript(
                 echo "restart of $node: $1; see $log" >&3
                 exit 1
             }
-            # Process ids are reused, so a pid counts only if it is in the host's cgroup.
-            runs() { [ -n "$pid" ] && grep -qx "$pid" "%7$s"; }
+            # Process ids are reused, so a pid counts only if it is in the host's group.
+            runs() { [ -n "$pid" ] && grep -qx "$(%10$s)" "%7$s"; }
             last() { cat "%2$s/$node" 2>/dev/null; }
             before=$(last) || [ "$host" != "$node" ] || fail "it was never started in this lab"
             # Serialize restarts, as a supervisor does. A caller that had to wait finds the node restarted.
@@ -80,7 +82,7 @@ public record RestartScript(
                 done
             fi
             data=%3$s/$node/data
-            as_postgres="env HOME=/var/lib/postgresql setpriv --reuid=postgres --regid=postgres --init-groups --"
+            as_postgres="env HOME=/var/lib/postgresql %11$s"
             $as_postgres %4$s \\
                 --etcd="$etcd" node prepare --node "$node" --data "$data" --bin "$programs" ||
                 fail "node prepare ended with status $?"
@@ -101,6 +103,11 @@ public record RestartScript(
 
     /** Returns the script's path. */
     public Path path() {
+        return path(run);
+    }
+
+    /** Returns the path of a run's script. */
+    public static Path path(RunFolder run) {
         return run.folder().resolve("restart");
     }
 
@@ -123,7 +130,9 @@ public record RestartScript(
                         new PostgresPrograms(run).folder(),
                         processes.places("$node", "$host").get(1),
                         start,
-                        sites(processes)));
+                        sites(processes),
+                        ProcessGroup.memberLine("$pid"),
+                        String.join(" ", Machine.asPostgres())));
         Commands.run("chmod", "755", path().toString());
     }
 

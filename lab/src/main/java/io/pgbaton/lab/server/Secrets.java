@@ -1,8 +1,8 @@
 package io.pgbaton.lab.server;
 
 import io.pgbaton.cluster.access.ScramSecret;
-import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +126,7 @@ public record Secrets(RunFolder run) {
             throw new LabFailure("cannot write " + file, "Is the disk full?", e);
         }
         if (forPostgres) {
-            Commands.run("chown", "postgres:postgres", file.toString());
+            Machine.giveToPostgres(file);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.lab.server;
 
+import io.pgbaton.lab.host.Machine;
 import io.pgbaton.lab.host.Priority;
 
 /** The kinds of pgbaton service, with their addresses and names in the lab. */
@@ -45,7 +46,7 @@ public enum ServiceKind {
     }
 
     public int port() {
-        return port;
+        return Machine.port(port);
     }
 
     /** Returns the scheduling priority of the service's process. */

@@ -2,7 +2,7 @@ package io.pgbaton.lab.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pgbaton.lab.host.RunCgroups;
+import io.pgbaton.lab.host.HostGroups;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class RestartScriptTest {
         Files.createDirectory(run.logs());
         Files.createDirectory(run.pids());
         new RestartScript(run, folder.resolve("no-checkout"), "http://127.0.0.1:1", Map.of())
-                .write(new ServerProcess(new RunCgroups("no-such-run"), run.pids()));
+                .write(new ServerProcess(new HostGroups(run), run.pids()));
     }
 
     @Test

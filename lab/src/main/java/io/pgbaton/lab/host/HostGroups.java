@@ -8,43 +8,50 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The cgroups of one lab run: one for each host, one for the supervisors, which reap a host's
- * orphaned processes and so must survive it, and one for the process that keeps the network
- * namespace alive.
+ * The process groups of one lab run: one for each host, one for the supervisors, which reap a
+ * host's orphaned processes and so must survive it, and one for the process that keeps the network
+ * namespace alive. They are cgroups, or process trees in a lab without privileges.
  */
-public final class RunCgroups {
+public final class HostGroups {
     private static final String ROOT = "pgbaton-lab";
+    private static final String HOST = "host-";
     private static final Duration DEATH = Duration.ofSeconds(10);
 
-    private final Path mount;
     private final String run;
-    private final Cgroup all;
+    private final ProcessGroup all;
 
-    public RunCgroups(String run) {
-        this.mount = mountPoint();
-        this.run = run;
-        this.all = new Cgroup(mount.resolve(ROOT).resolve(run));
+    public HostGroups(RunFolder run) {
+        this.run = run.name();
+        this.all =
+                Machine.privileged()
+                        ? allLabs().child(run.name())
+                        : new ProcessTree(run.folder().resolve("groups"));
     }
 
-    public Cgroup host(String name) {
-        return all.child("host-" + name);
+    public ProcessGroup host(String name) {
+        return all.child(HOST + name);
     }
 
-    public Cgroup supervisors() {
+    /** Returns the cgroup of a host in a lab with privileges. */
+    public Cgroup cgroup(String host) {
+        return allLabs().child(run).child(HOST + host);
+    }
+
+    public ProcessGroup supervisors() {
         return all.child("supervisors");
     }
 
     /**
-     * Returns the cgroup of the process that holds the network namespace. The entry script finds it
+     * Returns the group of the process that holds the network namespace. The entry script finds it
      * by this name, and joins that namespace.
      */
-    public Cgroup network() {
+    public ProcessGroup network() {
         return all.child("network");
     }
 
     /** Returns the path that identifies a host to {@code iptables -m cgroup}. */
     public String matchPath(String host) {
-        return mount.relativize(host(host).folder()).toString();
+        return mountPoint().relativize(cgroup(host).folder()).toString();
     }
 
     /** Returns whether any process of this run is still alive. */
@@ -52,16 +59,20 @@ public final class RunCgroups {
         return all.populated();
     }
 
-    /** Returns whether any process of any lab on this machine is still alive. */
+    /** Returns whether any process of any lab with privileges is still alive. */
     public boolean anyPopulated() {
-        return new Cgroup(mount.resolve(ROOT)).populated();
+        return Machine.privileged() && allLabs().populated();
     }
 
-    /** Kills all processes of the run at once, and deletes its cgroups. */
+    /** Kills all processes of the run at once, and deletes its groups. */
     public void destroy() {
         all.kill();
         Await.until("the processes of run " + run + " to exit", DEATH, () -> !all.populated());
         all.remove();
+    }
+
+    private static Cgroup allLabs() {
+        return new Cgroup(mountPoint().resolve(ROOT));
     }
 
     private static Path mountPoint() {
