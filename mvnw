@@ -32,6 +32,10 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Added for pgbaton: use a JDK 25 or later, and install one if this machine has none.
+JAVA_HOME=$(bash "${0%/*}/lab/scripts/java-home.sh")
+export JAVA_HOME
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

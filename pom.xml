@@ -77,6 +77,10 @@
     <argLine/>
     <quick>false</quick>
     <units.skip>false</units.skip>
+    <tests.compile.skip>false</tests.compile.skip>
+    <!-- The tags of the tests that need a Kubernetes cluster. -->
+    <excludedGroups>on-kustomize,on-chart,on-earlier-chart</excludedGroups>
+    <errorprone.options/>
     <quarkus.devservices.enabled>false</quarkus.devservices.enabled>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>
     <!-- This layout supports AOT caches, which halve the CPU time of a start. Without a cache it works like an ordinary fast-jar. -->
@@ -267,6 +271,14 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <skip>${tests.compile.skip}</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -324,7 +336,7 @@
           <executions>
             <execution>
               <id>mutation</id>
-              <phase>verify</phase>
+              <phase>test</phase>
               <goals>
                 <goal>mutationCoverage</goal>
               </goals>
@@ -364,7 +376,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>pgbaton needs JDK 25 or later. Set JAVA_HOME to such a JDK.</message>
+                  <message>pgbaton needs JDK 25 or later: install one, for example from https://adoptium.net, and set JAVA_HOME to its directory.</message>
                 </requireJavaVersion>
                 <bannedDependencies>
                   <excludes>
@@ -392,6 +404,42 @@
       </activation>
       <properties>
         <units.skip>true</units.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dbuilt: uses the output of the last build as it is, because a lab may be running on it. -->
+      <id>built</id>
+      <activation>
+        <property>
+          <name>built</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <tests.compile.skip>true</tests.compile.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>kubernetes</id>
+      <activation>
+        <property>
+          <name>env.PGBATON_TEST_KUBECONFIG</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
     <profile>
@@ -465,7 +513,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingSummary:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingSummary:OFF ${errorprone.options}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -3,12 +3,15 @@
 
 services=(health-monitor failover-coordinator pool-configurator gateway backup-scheduler)
 
+# is_packaged EXECUTABLE: succeeds if that native executable replaces the jars of its service.
+is_packaged() { [[ -z ${PGBATON_JARS-} && -e $1 && ! ${1%/*}/quarkus-app/quarkus-run.jar -nt $1 ]]; }
+
 # lay_out_services DIRECTORY SERVICE...: copies each service into its own subdirectory, as a native executable, or as jars if those are newer.
 lay_out_services() {
     local to=$1 service executable
     for service in "${@:2}"; do
         for executable in "$service"/target/pgbaton-*-runner; do
-            if [[ -e $executable && ! $service/target/quarkus-app/quarkus-run.jar -nt $executable ]]; then
+            if is_packaged "$executable"; then
                 install -D -m 755 "$executable" "$to/$service/$service"
                 continue 2
             fi

@@ -28,8 +28,8 @@ dist() {
     cd -- "$here" || exit
     rm -rf target/dist
     check_versions "$version"
-    # Packages and images use any native executable that is newer than the jars, so remove those of earlier runs.
-    rm -f -- */target/pgbaton-*-runner
+    # Packages and images otherwise use any native executable that is newer than the jars.
+    [[ -z $jars ]] || export PGBATON_JARS=1
     native_sources
     [[ -n $jars ]] || native_executables
     ./pgbaton packages
@@ -51,7 +51,7 @@ check_versions() {
 native_sources() {
     local service file option
     say "dist: generating the inputs of the native build"
-    ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
+    ./pgbaton mvn -B -q -Dstyle.color=never -Dquick -Dbuilt -Dnative -Dquarkus.native.sources-only=true -Dquarkus.native.container-build=true \
         -pl "$(IFS=, && echo "${natives[*]}")" -am package
     for service in "${natives[@]}"; do
         for file in "$service"/target/native-sources/{native-image.args,native-builder.image}; do

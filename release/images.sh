@@ -5,6 +5,8 @@ set -euo pipefail
 shopt -s inherit_errexit
 here=$1 version=$2 etcd=$3 option=${4-}
 cd -- "$here"
+# shellcheck source=built.sh
+. release/built.sh
 umask 022
 
 out=$here/target/images
@@ -76,12 +78,12 @@ make_base() {
     import_image "$1" $TMPDIR/base.tar
 }
 
-# Prints .dockerignore, and the native executables that are older than their jars. The build cannot compare them, because it resets all times.
+# Prints .dockerignore, and the native executables that are not to be packaged. The build cannot compare them, because it resets all times.
 ignored_files() {
     local executable
     cat .dockerignore
     for executable in */target/pgbaton-*-runner; do
-        [[ ! -e $executable || $executable -nt ${executable%/*}/quarkus-app/quarkus-run.jar ]] || echo "$executable"
+        [[ ! -e $executable ]] || is_packaged "$executable" || echo "$executable"
     done
 }
 

@@ -30,15 +30,16 @@ jobs:
       - run: ./mvnw --batch-mode --no-transfer-progress --fail-at-end verify
       - run: ./pgbaton check --help
 
-  # The tests on real servers, the linters, and the tests of the packages.
+  # The standard suite: the tests on real servers, the linters, and the tests of the packages.
   lab:
     runs-on: ubuntu-24.04
-    timeout-minutes: 200
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      # PostgreSQL 14 and 18, an S3 server and the pipeline linters come from conda-forge. Without micromamba, their tests are skipped.
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: "25" }
+      # Helm, other versions of PostgreSQL, an S3 server and the pipeline linters come from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
-      # The time limit allows for the long tests, which run if the pull request changes their sources.
-      - run: sudo --set-home env "PATH=$PATH" PGBATON_TEST_MINUTES=180 ./pgbaton test
+      - run: sudo --set-home env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run

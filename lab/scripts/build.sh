@@ -4,24 +4,62 @@
 # Matches the errors of Maven and its wrapper for a failed download or a full disk.
 not_the_sources='No space left|Failed to fetch|Could not transfer|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|timed out)'
 
+is_built() { [[ -e $here/target/.built && -d $here/lab/target/lib && -d $here/cli/target/lib && -z $(newer_sources "$here/target/.built") ]]; }
+
+# Builds the programs, without the tests and the static checks.
 ensure_built() {
-    local built=$here/target/.built log=$here/target/build.log
-    if [[ -e $built && -d $here/lab/target/lib && -d $here/cli/target/lib ]] && [[ -z $(newer_sources "$built") ]]; then
-        return
-    fi
-    mkdir -p "$here/target"
+    ! is_built || return 0
+    lock_build
+    is_built || build "building" -Dquick -Dtests.compile.skip package
+    exec 8>&-
+}
+
+# Builds the programs and the tests with Error Prone and NullAway, for "./pgbaton test".
+ensure_checked() {
+    local module stamp=$here/target/.checked
+    lock_build
+    # The loop repeats if a file was saved during the build.
+    until is_checked; do
+        # Maven would not compile again what a build without the checks has compiled.
+        for module in "$here"/{,libs/}*/target; do
+            [[ -e $module/.checked && -z $(find "$module"/{,test-}classes -name '*.class' -newer "$module/.checked" -print -quit 2>/dev/null) ]] ||
+                rm -rf -- "$module"/{,test-}classes
+        done
+        build "building with Error Prone and NullAway" -Dunits.skip -Dspotless.check.skip -Derrorprone.options=-XepDisableAllWarnings package
+        for module in "$here"/{,libs/}*/target; do touch "$module/.checked"; done
+        touch --reference="$here/target/.built" "$stamp"
+    done
+    exec 8>&-
+}
+
+is_checked() {
+    local stamp=$here/target/.checked
+    is_built && [[ -e $stamp && ! $here/target/.built -nt $stamp && -e $here/lab/target/test-class-path.txt ]] &&
+        [[ -z $(find "$here"/{,libs/}*/src/test "$here/docs" "$here/.mvn" -newer "$stamp" ! -newermt now -print -quit) ]] &&
+        [[ -z $(find "$here"/{,libs/}*/target/{,test-}classes -name '*.class' -newer "$here/lab/target/.checked" -print -quit 2>/dev/null) ]]
+}
+
+test_class_path() { printf '%s\n' "$here/lab/target/test-classes:$here/lab/target/classes:$(<"$here/lab/target/test-class-path.txt")"; }
+
+lock_build() {
+    mkdir -p "$here/target" 2>/dev/null && [[ -w $here/target ]] || die "cannot write the build output to $here/target." \
+        "If root has built in this checkout, run: sudo chown -R \"\$USER\" $here"
     exec 8>"$here/target/.lock"
     flock 8
-    [[ ! -e $built || -n $(newer_sources "$built") || ! -d $here/lab/target/lib ]] || { exec 8>&-; return; }
-    say "building (the first build also downloads the libraries, which takes a few minutes)"
+}
+
+# build WHAT MAVEN-ARGUMENT...: builds in the toolbox if this command has set that up, and otherwise with a JDK of this machine.
+build() {
+    local built=$here/target/.built log=$here/target/build.log maven=(./mvnw --batch-mode --threads 1C -Dstyle.color=never "${@:2}")
+    if [[ -n ${toolbox-} ]]; then maven=(enter "${maven[@]}"); else ensure_jdk && maven=(env "JAVA_HOME=$jdk" "${maven[@]}"); fi
+    say "$1 (the first build also downloads the libraries, and takes a few minutes)"
+    rm -f -- "$built"
     touch "$built.starting"
     # Maven never removes jars, so an unused library or another version of the command would stay on the class path.
     rm -rf "$here/lab/target/lib" "$here/cli/target/lib" "$here"/cli/target/pgbaton-cli-*.jar
     forget_removed_sources
-    (network=host && cd -- "$here" && enter ./mvnw -B -Dquick -Dstyle.color=never package 8>&-) 2>&1 | tee "$log" | progress ||
-        build_failed "$log"
+    (network=host && cd -- "$here" && "${maven[@]}" </dev/null 8>&-) 2>&1 | tee "$log" | progress || build_failed "$log"
     mv "$built.starting" "$built"
-    exec 8>&-
 }
 
 # Deletes all compiled classes if any class has lost its source file. Maven keeps the classes of moved or deleted sources, and does not
@@ -53,8 +91,8 @@ build_failed() {
 
 newer_sources() {
     find "$here" -maxdepth 5 -name target -prune -o \
-        \( -name pom.xml -o -path '*/src/main*' \) -newer "$1" -print -quit
-    find "$here"/{,libs/}*/src/main "$here/share" -newer "$1" -print -quit 2>/dev/null
+        \( -name pom.xml -o -path '*/src/main*' \) -newer "$1" ! -newermt now -print -quit
+    find "$here"/{,libs/}*/src/main "$here/share" -newer "$1" ! -newermt now -print -quit 2>/dev/null
 }
 
 # Reduces Maven's log to one progress line per module, and one per 200 downloads.

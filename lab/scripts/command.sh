@@ -3,51 +3,26 @@
 
 # Succeeds if commands should run in the toolbox: as root, if it is already set up, or if there is no JDK to use instead.
 uses_toolbox() {
-    ((EUID == 0)) || return 1
-    [[ ${PGBATON_TOOLBOX-} == host ]] || compgen -G "$cache/toolbox/*/etc/pgbaton-toolbox" >/dev/null || ! find_jdk
-}
-
-# Sets $jdk to the directory of a JDK 25 or later. Fails if there is none.
-find_jdk() {
-    local javac version
-    javac=$(readlink -f -- "$(command -v javac)") || :
-    for jdk in "${JAVA_HOME-}" "${javac%/bin/javac}" /usr/lib/jvm/* "$cache/jdk/lib/jvm"; do
-        [[ -x $jdk/bin/javac && -r $jdk/release ]] || continue
-        version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$jdk/release")
-        ((${version:-0} < 25)) || return 0
-    done
-    return 1
-}
-
-# Sets $jdk. If this machine has no suitable JDK, installs one from conda-forge in the cache directory.
-ensure_jdk() {
-    local log=$cache/jdk.log
-    ! find_jdk || return 0
-    command -v micromamba >/dev/null || die "this command needs JDK 25 or later, but there is none in JAVA_HOME, on the PATH or in /usr/lib/jvm." \
-        "Unpack one from https://adoptium.net into any directory, and set JAVA_HOME to that directory." \
-        "Or run the command as root, which installs a JDK in the cache directory: sudo $here/pgbaton ..."
-    say "installing JDK 25 from conda-forge in $cache/jdk (once)"
-    rm -rf -- "$cache/jdk"
-    micromamba create --yes --root-prefix "$cache/jdk.downloads" --prefix "$cache/jdk" --override-channels --channel conda-forge openjdk=25 \
-        </dev/null >"$log" 2>&1 || rm -rf -- "$cache/jdk"
-    rm -rf -- "$cache/jdk.downloads"
-    find_jdk || failed "$log" "JDK 25 could not be installed. To use your own, set JAVA_HOME."
+    ((EUID == 0)) && (require_root) 2>/dev/null || return 1
+    [[ ${PGBATON_TOOLBOX-} == host ]] || compgen -G "$cache/toolbox/*/etc/pgbaton-toolbox" >/dev/null || ! can_get_jdk
 }
 
 # Lists the files that the command is built from, relative to the checkout. Maven needs the pom.xml of every module.
 command_sources() {
-    find mvnw .mvn pom.xml ./*/pom.xml {lab,libs}/*/pom.xml share {events,libs/*,cli}/src/main -type f | LC_ALL=C sort
+    find mvnw .mvn lab/scripts pom.xml ./*/pom.xml {lab,libs}/*/pom.xml share {events,libs/*,cli}/src/main -type f | LC_ALL=C sort
 }
 
-# Sets $command to a directory with the command's jars, and builds them if the sources have changed.
+# Sets $command to the class path of the command: the checkout's build if that is up to date, or else a build in the cache directory.
 ensure_command() {
-    local builds=$cache/command/${runs##*/} sum
-    mkdir -p "$builds" 2>/dev/null && [[ -w $builds ]] || die "cannot write to the cache directory $cache." \
-        "Free some space, or choose another directory: PGBATON_CACHE=/somewhere ./pgbaton ..."
+    local builds=$cache/command/$checkout_name sum
     ensure_jdk
+    command="$here/cli/target/*:$here/cli/target/lib/*"
+    ! is_built || return 0
+    require_directory "$builds"
     sum=$(cd -- "$here" && command_sources | tr '\n' '\0' | xargs -0 cksum | cksum)
     command=$builds/jars-${sum%% *}
     [[ -d $command ]] || build_command "$builds"
+    command+='/*'
 }
 
 # build_command DIRECTORY: builds in a copy of the sources, because the checkout's build output may belong to root, or be in use by a lab.
@@ -58,7 +33,7 @@ build_command() {
     trap "rm -rf -- $(printf %q "$copy")" EXIT
     say "building the command with $jdk (the first build also downloads the libraries, which takes a few minutes)"
     (cd -- "$here" && command_sources | tar -cf - -T -) | tar -C "$copy" -xf -
-    (cd -- "$copy" && JAVA_HOME=$jdk ./mvnw -B -Dquick -Dstyle.color=never -pl cli -am package) </dev/null 2>&1 | tee "$log" | progress ||
+    (cd -- "$copy" && JAVA_HOME=$jdk ./mvnw -B -Dquick -Dtests.compile.skip -Dstyle.color=never -pl cli -am package) </dev/null 2>&1 | tee "$log" | progress ||
         build_failed "$log"
     # Another process may have built the same sources in the meantime.
     if [[ ! -d $command ]]; then

@@ -1,18 +1,11 @@
 #!/usr/bin/env bash
 # pipelines-test.sh CHECKOUT: lints the CI/CD pipelines, and tests those of their scripts that need no cluster; PipelineIT tests the rest.
-# Runs in the toolbox, after "./pgbaton dist --jars". Prints "N passed, M failed, K skipped" to standard output at the end.
+# Runs in the toolbox, after "./pgbaton dist --jars". Prints "N passed, M failed" to standard output at the end.
 set -uo pipefail
 here=$1
 work=$(mktemp -d /tmp/pgbaton-pipelines.XXXXXX)
 trap 'rm -rf --one-file-system -- "$work"' EXIT
 PATH=$PATH:/usr/lib/actionlint/bin:/usr/lib/check-jsonschema/bin
-# The exit status of a test that is skipped because this machine lacks a tool.
-lacking=77
-
-needs() {
-    local tool
-    for tool in "$@"; do command -v "$tool" >/dev/null || { echo "$tool is not installed" && exit $lacking; }; done
-}
 
 # says TEXT COMMAND...: asserts that the command succeeds and prints TEXT.
 says() {
@@ -38,7 +31,6 @@ name_command() {
 
 # Creates a user's repository in the current directory, and downloads the command into it.
 repository() {
-    needs curl kustomize
     cp -r "$here/pipelines" "$here/k8s" .
     name_command
     says 'pgbaton ' pipelines/get-command
@@ -47,12 +39,10 @@ repository() {
 gitlab_lint() { check-jsonschema --builtin-schema vendor.gitlab-ci "$@"; }
 
 should_lint_the_pipelines_for_github() {
-    needs actionlint shellcheck
     actionlint "$here"/.github/workflows/*.yml "$here/pipelines/github.yml"
 }
 
 should_notice_a_broken_pipeline_for_github() {
-    needs actionlint shellcheck
     # Given
     sed 's/needs: staging/needs: stage/' "$here/pipelines/github.yml" >needs.yml
     sed 's,check staging,check ${{ github.event.pull_request.title }},' "$here/pipelines/github.yml" >title.yml
@@ -62,12 +52,10 @@ should_notice_a_broken_pipeline_for_github() {
 }
 
 should_lint_the_pipelines_for_gitlab() {
-    needs check-jsonschema
     gitlab_lint "$here/.gitlab-ci.yml" "$here/pipelines/gitlab.yml"
 }
 
 should_notice_a_broken_pipeline_for_gitlab() {
-    needs check-jsonschema
     # Given
     sed 's/resource_group:/resource-group:/' "$here/pipelines/gitlab.yml" >broken.yml
     # When, then
@@ -85,7 +73,6 @@ should_have_a_checksum_of_each_file_of_a_release() {
 }
 
 should_publish_each_image_of_a_release() {
-    needs jq
     # When
     local built
     built=$(tar -xOf "$here"/target/dist/pgbaton-images-*.tar manifest.json | jq -r '.[].RepoTags[0] | capture("/(?<name>[a-z]+):").name' | xargs)
@@ -132,7 +119,6 @@ should_set_the_version_and_report_a_file_that_differs() {
 }
 
 should_unpack_no_command_with_another_checksum() {
-    needs curl
     # Given
     name_command
     # When, then
@@ -192,7 +178,6 @@ should_hand_a_secret_to_the_command_as_a_file_and_remove_it() {
 
 # The fields are those of GitHub's "Get the review history for a workflow run".
 should_take_nothing_for_an_approval_but_one_of_this_environment() {
-    needs jq
     # Given
     local review='[{"state":"%s","comment":"","environments":[{"name":"%s"}],"user":{"login":"ann"}}]' answer
     # When, then
@@ -204,16 +189,15 @@ should_take_nothing_for_an_approval_but_one_of_this_environment() {
     says 'approved by ann' "$here/pipelines/approved" production <<<"$(printf "$review" approved production)"
 }
 
-passed=0 failed=0 skipped=0
+passed=0 failed=0
 for test in $(compgen -A function should_); do
     mkdir "$work/$test"
     (set -e && cd "$work/$test" && "$test") >"$work/said" 2>&1 </dev/null
-    case $? in
-    0) passed=$((passed + 1)) && continue ;;
-    "$lacking") skipped=$((skipped + 1)) && echo "pipelines-test: $test: skipped" >&2 ;;
-    *) failed=$((failed + 1)) && echo "pipelines-test: $test: failed" >&2 ;;
-    esac
+    # As a condition, the subshell would ignore "set -e".
+    status=$?
+    ((status != 0)) || { passed=$((passed + 1)) && continue; }
+    failed=$((failed + 1)) && echo "pipelines-test: $test: failed" >&2
     sed 's/^/  | /' "$work/said" >&2
 done
-echo "$passed passed, $failed failed, $skipped skipped"
+echo "$passed passed, $failed failed"
 ((failed == 0))

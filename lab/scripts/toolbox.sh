@@ -8,8 +8,8 @@ packages=(
     patroni python3-etcd pgpool2 pgbackrest
     openjdk-25-jdk-headless ca-certificates ca-certificates-java rpm
 )
-# Needed only for the tests, about 600 MB: repmgr, HAProxy, a browser, kustomize, linters, Ansible and Prometheus.
-test_packages=(postgresql-17-repmgr chromium chromium-driver kustomize shellcheck pyflakes3 ansible-core ansible-lint openssh-client prometheus prometheus-alertmanager haproxy)
+# Needed only for the tests beyond the core suite, about 500 MB: repmgr, HAProxy, a browser, Ansible and Prometheus.
+test_packages=(postgresql-17-repmgr chromium chromium-driver ansible-core openssh-client prometheus prometheus-alertmanager haproxy)
 # Needed only to build packages.
 pack_packages=(python3-pip binutils unzip)
 # Increment this when the way in which the toolbox is built changes.
@@ -20,8 +20,8 @@ network_failure+='|Unknown ?[Hh]ost|Network is unreachable|Connection (refused|r
 
 # Sets $toolbox to the root directory to run in ("/" with PGBATON_TOOLBOX=host), and builds the toolbox if it is missing.
 ensure_toolbox() {
-    mkdir -p "$runs" "$cache/data" "$HOME/.m2" 2>/dev/null || die "cannot write to the cache directory $cache." \
-        "Free some space, or choose another directory: PGBATON_CACHE=/somewhere ./pgbaton ..."
+    local directory
+    for directory in "$cache" "$cache/data" "$runs" "$HOME/.m2"; do require_directory "$directory"; done
     if [[ ${PGBATON_TOOLBOX-} == host ]]; then
         toolbox=/
         check_host_packages
@@ -38,29 +38,31 @@ ensure_toolbox() {
     exec 9>&-
 }
 
+# Runs a command in the toolbox, on $network. Uses exec, so that the command receives the signals sent to this process.
+enter() {
+    local joined=() own=()
+    case $network in
+    own) own=(--net) ;;
+    lab) joined=(nsenter "--net=/proc/$(lab_holder)/ns/net") ;;
+    hosts) joined=(nsenter "--net=/run/netns/$hosts_network") ;;
+    esac
+    export PGBATON_NETWORK=$network
+    # A lab in its own network namespace uses this descriptor to make its web page reachable from this machine.
+    exec 7</proc/self/ns/net
+    exec "${joined[@]+"${joined[@]}"}" unshare --mount --ipc --propagation private "${own[@]+"${own[@]}"}" \
+        bash "$here/lab/scripts/inside.sh" "$toolbox" "$here" "$runs" "$cache/data" "$@"
+}
+
 # Adds the packages that only tests need to an existing toolbox.
 ensure_test_packages() {
-    if [[ -n ${PGBATON_TEST_KUBECONFIG-} ]]; then test_packages+=(kubernetes-client); fi
-    add_packages "repmgr, HAProxy, a browser, Prometheus, kustomize, Ansible and linters for the tests" "${test_packages[*]}" \
-        repmgrd chromium chromedriver kustomize shellcheck pyflakes3 ansible-lint ssh haproxy promtool prometheus-alertmanager ${PGBATON_TEST_KUBECONFIG:+kubectl} ||
-        say "some tests will be skipped because packages are missing; install them: apt-get install ${test_packages[*]}"
+    add_packages "repmgr, HAProxy, a browser, Prometheus and Ansible for the tests" "${test_packages[*]}" \
+        repmgrd chromium chromedriver ansible ssh haproxy promtool prometheus-alertmanager ||
+        die "PGBATON_TOOLBOX=host, but this machine lacks packages for the tests." "Install them: apt-get install ${test_packages[*]}"
 }
 
-# Software that Debian does not package comes from conda-forge: an S3 server, and other major versions of PostgreSQL.
+# Software that Debian does not package comes from conda-forge. The functions that install it fail with a message if they cannot.
 ensure_s3_server() {
-    if from_conda seaweedfs seaweedfs weed; then
-        [[ -x $toolbox/usr/bin/weed ]] || ln -sf ../lib/seaweedfs/bin/weed "$toolbox/usr/bin/weed"
-    else
-        say "the tests that need an S3 server will be skipped"
-    fi
-}
-
-# Installs the other major versions that the tests use. Only "pgbaton check" supports 14.
-ensure_other_postgres() {
-    local version
-    for version in 14 15 16 18; do
-        from_conda "postgresql/$version" "postgresql=$version" postgres || say "the tests that need PostgreSQL $version will be skipped"
-    done
+    from_conda seaweedfs seaweedfs weed && { [[ -x $toolbox/usr/bin/weed ]] || ln -sf ../lib/seaweedfs/bin/weed "$toolbox/usr/bin/weed"; }
 }
 
 # require_postgres VERSION: installs a major version for a lab that requires it, or exits before anything is built.
@@ -72,22 +74,13 @@ require_postgres() {
 
 # Installs the tools that the pipeline scripts call, and the linters: actionlint for GitHub, check-jsonschema for GitLab.
 ensure_pipeline_tools() {
-    add_packages "curl and jq for the pipeline tests" "curl jq" curl jq || say "this machine lacks curl or jq, so the pipeline scripts will not be tested"
-    from_conda actionlint actionlint actionlint || say "the GitHub pipelines will not be linted"
-    from_conda check-jsonschema check-jsonschema check-jsonschema || say "the GitLab pipelines will not be linted"
+    add_packages "curl and jq for the pipeline tests" "curl jq" curl jq &&
+        from_conda actionlint actionlint actionlint && from_conda check-jsonschema check-jsonschema check-jsonschema
 }
 
-ensure_helm() {
-    if from_conda helm kubernetes-helm helm; then
-        [[ -x $toolbox/usr/bin/helm ]] || ln -sf ../lib/helm/bin/helm "$toolbox/usr/bin/helm"
-    else
-        say "the tests of the Helm chart will be skipped"
-    fi
-}
+ensure_helm() { from_conda helm kubernetes-helm helm && { [[ -x $toolbox/usr/bin/helm ]] || ln -sf ../lib/helm/bin/helm "$toolbox/usr/bin/helm"; }; }
 
-ensure_api_server() {
-    from_conda kubernetes "kubernetes-server=1.34 kubernetes-client=1.34" kube-apiserver || say "the tests of the operator will be skipped"
-}
+ensure_api_server() { from_conda kubernetes "kubernetes-server=1.34 kubernetes-client=1.34" kube-apiserver; }
 
 # require_lab_postgres ARGUMENT...: installs the major versions that a lab command with these arguments needs.
 require_lab_postgres() {
@@ -189,10 +182,8 @@ check_host_packages() {
 }
 
 build_toolbox() {
-    local free new=$toolbox.new log=$cache/toolbox/setup.log
-    free=$(df --output=avail -k "$cache" | tail -n 1)
-    ((free > 2500000)) || die "the toolbox needs 2.5 GB; $cache has $((free / 1024)) MB free." \
-        "Free some space, or choose another directory: PGBATON_CACHE=/somewhere ./pgbaton ..."
+    local new=$toolbox.new log=$cache/toolbox/setup.log
+    require_space "$cache" 2500 "the toolbox"
     rm -rf --one-file-system -- "$cache"/toolbox/*.new
     # shellcheck disable=SC2064 # $new must expand now
     trap "rm -rf --one-file-system -- '$new'" EXIT
@@ -220,7 +211,7 @@ build_toolbox() {
 ensure_debootstrap() {
     command -v debootstrap >/dev/null && return
     command -v apt-get >/dev/null || die "debootstrap is missing, and this machine has no apt-get to install it with." \
-        "Install debootstrap, or run in a container:" "$(container_line)"
+        "Install debootstrap, or run in a container:" "$(container_line --privileged)"
     local with=(debootstrap)
     grep -q '^ID=ubuntu' /etc/os-release && with+=(debian-archive-keyring)
     say "installing debootstrap"
@@ -256,9 +247,11 @@ advice() {
     local container='or run pgbaton in a debian:13 container (docs/design/lab.md).'
     if grep -q 'No space left' "$1"; then
         echo "The disk is full."
-    elif grep -qE 'Release signed by unknown key|keyring file not available' "$1"; then
+    elif grep -qE 'Release signed by unknown key|NO_PUBKEY|keyring file not available' "$1"; then
         echo "This machine does not have Debian 13's signing key. Install the package debian-archive-keyring" \
             "from https://packages.debian.org/$suite/debian-archive-keyring, $container"
+    elif grep -q 'Operation not permitted' "$1"; then
+        echo "This process lacks a privilege. If this is a container, start it with --privileged."
     elif grep -q 'No such script' "$1"; then
         echo "This debootstrap is too old to install Debian 13. Install a newer one, $container"
     elif grep -q 'mounted with noexec or nodev' "$1"; then

@@ -38,7 +38,34 @@ nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups env "HOME=$work/nobod
 
 expect "no root and no container tool" \
     "this command needs root on |Run it as root: sudo $work/door/pgbaton|Docker or Podman|--privileged" \
-    "${nobody[@]}" "$work/door/pgbaton" demo
+    "${nobody[@]}" "$work/door/pgbaton" demo --backup
+
+# Root in a container that was started without --privileged. Each command must refuse before it downloads anything.
+for command in 'demo --backup' 'demo --kubernetes' 'lab up --tls' 'bench failover' chaos 'test standard' packages images dist toolbox 'hosts up' 'mvn -v'; do
+    read -ra words <<<"$command"
+    expect "root without privileges: $command" \
+        "needs namespaces and mounts|start it with --privileged" \
+        setpriv --bounding-set=-sys_admin env "PGBATON_CACHE=$work/untouched" "$work/door/pgbaton" "${words[@]}"
+done
+[[ ! -e $work/untouched ]] || { failed=$((failed + 1)) && echo "trouble-test: root without privileges: the cache was written to" >&2; }
+
+expect "a demo without privileges in a directory with a space" \
+    "cannot use the directory '$work/a b'|PGBATON_CACHE=" \
+    "${nobody[@]}" "PGBATON_CACHE=$work/a b" "$work/door/pgbaton" demo
+
+while IFS=: read -r arguments patterns; do
+    read -ra words <<<"$arguments"
+    expect "test $arguments" "$patterns" "$here/pgbaton" test "${words[@]}"
+done <<'CASES'
+everything:there is no suite 'everything'|test --help
+all --shard 3/2:--shard 3/2 is not a shard|such as 2/12
+all --shard:--shard needs a value
+all --time-limit 50:the time limit '50' is not a duration|such as 50m
+all --resum:unknown option or missing value: --resum
+standard FailoverIT:unexpected argument 'FailoverIT'
+changed no-such-commit:'no-such-commit' is not a commit
+only:needs the names of tests|--list
+CASES
 
 # A checkout that the user cannot write to, with a fake Maven and a fake JDK. The fake java prints its arguments, and exits with status 3.
 clone=$work/clone
@@ -50,8 +77,8 @@ for version in 17 25; do
     echo "JAVA_VERSION=\"$version.0.1\"" >"$work/jdk$version/release"
     printf '#!/bin/sh\necho "java %s $*"\nexit 3\n' $version | tee "$work/jdk$version/bin/java" >"$work/jdk$version/bin/javac"
 done
-# Hide this machine's JDKs and micromamba from the copy.
-sed -i "s,/usr/lib/jvm/\*,,; s,command -v \(javac\|micromamba\),false," "$clone/lab/scripts/command.sh"
+# Hide this machine's JDKs from the copy, and the means to install one.
+sed -i "s,/usr/lib/jvm/\*,,; s,command -v \(javac\|micromamba\|apt-get\),false,; s,^root_demo_home=.*,root_demo_home=/nowhere," "$clone"/lab/scripts/{common,jdk,unpack}.sh
 chmod -R a+rX "$work"
 chmod a+x "$clone/mvnw" "$work"/jdk*/bin/*
 chown 65534 "$work/nobody"
@@ -59,7 +86,7 @@ check_with() { "${nobody[@]}" "JAVA_HOME=$work/$1" "$clone/pgbaton" check -h db1
 first_line_of() { "$@" 2>&1 | sed -n 1p; }
 
 expect "no root and only an old JDK" \
-    "needs JDK 25 or later|set JAVA_HOME|sudo $clone/pgbaton" \
+    "needs JDK 25 or later|set JAVA_HOME" \
     check_with jdk17
 expect "check without root builds the command and runs it" \
     "build: pgbaton-cli|java 25 |io.pgbaton.cli.Main check -h db1" \
@@ -81,14 +108,14 @@ cp -r -- "$work/door" "$work/door-few"
 sed -i '/^PATH=/d' "$work/door-few/lab/scripts/common.sh"
 expect "a system tool is missing" \
     "the command 'unshare' is missing|util-linux" \
-    env "PATH=$work/few" "$work/few/bash" "$work/door-few/pgbaton" demo
+    env "PATH=$work/few" "$work/few/bash" "$work/door-few/pgbaton" demo --backup
 
 expect "a cache directory that cannot be created" \
     "cannot write to the cache directory /proc/nowhere|PGBATON_CACHE=" \
     env PGBATON_CACHE=/proc/nowhere "$here/pgbaton" toolbox true
 
 expect "a disk too small for the toolbox" \
-    "the toolbox needs 2.5 GB; $work/small has |PGBATON_CACHE=" \
+    "the toolbox needs 2500 MB; $work/small has |PGBATON_CACHE=" \
     unshare --mount --propagation private bash -c '
         mkdir -p "$1" && mount -t tmpfs -o size=8m none "$1" && PGBATON_CACHE=$1 exec "$2" toolbox true' \
     - "$work/small" "$here/pgbaton"

@@ -85,7 +85,6 @@
             <configuration>
               <includes>
                 <include>META-INF/services/*</include>
-                <include>io/pgbaton/cluster/costs/*.class</include>
                 <include>io/pgbaton/cluster/manual/ManualPages*.class</include>
                 <include>io/pgbaton/cluster/spec/ClusterFiles.class</include>
                 <include>io/pgbaton/cluster/spec/MinimalFile.class</include>
@@ -110,20 +109,6 @@
         <mutation.classes>io.pgbaton.cluster.domain.*</mutation.classes>
       </properties>
       <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <!-- The services and the lab read the same grants and archive script that users install. -->
-        <directory>../../share</directory>
-        <targetPath>io/pgbaton/share</targetPath>
-        <includes>
-          <include>*.sql</include>
-          <include>pgbaton-archive</include>
-        </includes>
-      </resource>
-    </resources>
         <plugins>
           <plugin>
             <groupId>org.pitest</groupId>

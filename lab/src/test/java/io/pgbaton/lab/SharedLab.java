@@ -3,6 +3,7 @@ package io.pgbaton.lab;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 
 /**
  * An {@link AdoptedLab} with all services that is shared by all test classes with a field of this
@@ -15,7 +16,10 @@ public final class SharedLab extends AdoptedLab {
     private static final Namespace NAMESPACE = Namespace.create(SharedLab.class);
     private static final String KEY = "lab";
 
-    /** Holds the lab in JUnit's root store, which closes it after all tests of the run. */
+    /**
+     * Holds the lab in the store of JUnit's launcher session, which closes it after all tests of
+     * the run.
+     */
     private record Running(Lab lab) implements AutoCloseable {
 
         @Override
@@ -48,6 +52,6 @@ public final class SharedLab extends AdoptedLab {
     }
 
     private static Store store(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE);
+        return context.getStore(StoreScope.LAUNCHER_SESSION, NAMESPACE);
     }
 }

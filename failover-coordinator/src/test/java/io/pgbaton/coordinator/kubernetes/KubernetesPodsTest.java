@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Tests {@link KubernetesPods} on the Kubernetes cluster in PGBATON_TEST_KUBECONFIG, with the image
  * in PGBATON_TEST_IMAGE.
  */
-@EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
+@Tag("on-kustomize")
 class KubernetesPodsTest {
 
     private static final String NAMESPACE = "pgbaton-pods";

@@ -19,6 +19,7 @@ import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * End-to-end failover tests on real servers: clients write through PgBouncer while hosts are
  * killed.
  */
+@Tag("core")
 class FailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -40,12 +40,13 @@ final class Browser implements AutoCloseable {
     }
 
     /**
-     * Starts the browser, or skips the test if chromedriver is missing. {@code ./pgbaton test}
-     * installs it.
+     * Starts the browser, or skips the test if chromedriver is missing. {@code ./pgbaton test
+     * standard} installs it.
      */
     static Browser start() {
         Assumptions.assumeTrue(
-                Files.exists(DRIVER), "no chromedriver is installed; ./pgbaton test installs it");
+                Files.exists(DRIVER),
+                "no chromedriver is installed; ./pgbaton test standard installs it");
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.ALL);
         ChromeOptions options = new ChromeOptions();

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests the gateway with real servers, through an HTTP client, a browser and a webhook receiver.
  */
+@Tag("reads-manual")
 class GatewayIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();

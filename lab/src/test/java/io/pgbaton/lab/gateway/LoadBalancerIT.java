@@ -22,6 +22,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs HAProxy with the configuration in docs/install/load-balancers.md, changing only its
  * addresses.
  */
+@Tag("reads-manual")
 class LoadBalancerIT {
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 

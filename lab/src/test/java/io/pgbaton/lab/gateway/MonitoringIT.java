@@ -273,7 +273,7 @@ class MonitoringIT {
     private ProcessBuilder program(String... command) {
         Assumptions.assumeTrue(
                 Files.exists(Path.of("/usr/bin", command[0])),
-                command[0] + " is not installed; ./pgbaton test installs it");
+                command[0] + " is not installed; ./pgbaton test standard installs it");
         return new ProcessBuilder(command)
                 .redirectError(folder.resolve(command[0] + ".log").toFile());
     }

@@ -12,15 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Upgrades the chart and the images of an earlier version to this one while clients write. {@code
  * ./pgbaton test kubernetes --from COMMIT} builds that version and runs this class.
  */
-@EnabledIfEnvironmentVariable(named = ChartUpgradeTest.EARLIER_CHART, matches = ".+")
+@Tag("long-chart-upgrade")
+@Tag("on-earlier-chart")
 class ChartUpgradeTest {
 
     static final String EARLIER_CHART = "PGBATON_TEST_EARLIER_CHART";

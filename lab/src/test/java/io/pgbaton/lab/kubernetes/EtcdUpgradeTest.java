@@ -16,17 +16,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Upgrades the kustomize manifests from Debian's etcd, which the images of version 0.4.0 had, to
  * the current image. Clients write throughout. The nodes must have the images built by {@code
  * ./pgbaton images --with-test-images}.
  */
-@EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-kustomize")
+@Tag("on-kustomize")
 class EtcdUpgradeTest {
 
     private static final String DEBIAN_VERSION = "3.5.16";

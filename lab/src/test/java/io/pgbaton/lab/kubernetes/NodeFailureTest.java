@@ -12,16 +12,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Tests the chart with failures of the Kubernetes node that runs the primary, on the three-node
  * cluster of {@code ./pgbaton test kubernetes}. Times are printed, not asserted.
  */
-@EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-kubernetes")
+@Tag("on-chart")
 class NodeFailureTest {
 
     private static final ClusterUnderLoad CLUSTER = ClusterUnderLoad.ofChart();

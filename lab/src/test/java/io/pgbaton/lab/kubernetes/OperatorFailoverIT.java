@@ -6,14 +6,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * The short test on three Kubernetes nodes. It leaves the chart installed for {@link OperatorTest},
  * which runs next.
  */
 @Tag("long-kubernetes")
-@EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
+@Tag("on-chart")
 class OperatorFailoverIT {
 
     private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");

@@ -1,28 +1,23 @@
 package io.pgbaton.lab.kubernetes;
 
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Follows docs/install/kubernetes.md on three Kubernetes nodes. The nested classes share one
  * installation of the chart, and each can run by itself.
  */
-@EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
 @TestClassOrder(ClassOrderer.ClassName.class)
+@Tag("long-operator")
+@Tag("on-chart")
 class OperatorTest {
 
     @BeforeAll
     static void install() {
         ChartRelease.install();
-    }
-
-    @AfterAll
-    static void uninstall() {
-        ChartRelease.uninstall();
     }
 
     @Nested

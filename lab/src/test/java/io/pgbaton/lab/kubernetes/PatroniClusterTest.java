@@ -7,16 +7,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Tests k8s/overlays/lab-patroni on a real Kubernetes cluster, deployed by {@link
  * ClusterUnderLoad}.
  */
-@EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-kustomize")
+@Tag("on-kustomize")
 class PatroniClusterTest {
 
     private static final ClusterUnderLoad CLUSTER =

@@ -9,16 +9,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Tests k8s/overlays/lab on the Kubernetes cluster given by PGBATON_TEST_KUBECONFIG, whose nodes
  * must have the images built by {@code ./pgbaton images}. Clients write throughout.
  */
-@EnabledIfEnvironmentVariable(named = "PGBATON_TEST_KUBECONFIG", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long-kustomize")
+@Tag("on-kustomize")
 class RealClusterTest {
 
     private static final Path K8S = Path.of("../k8s");

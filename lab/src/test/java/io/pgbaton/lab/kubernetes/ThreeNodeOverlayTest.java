@@ -8,14 +8,15 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /**
  * Tests k8s/overlays/lab-three-nodes with the node failures that depend on its own placement rules
  * and permissions. {@link NodeFailureTest} has the others.
  */
-@EnabledIfEnvironmentVariable(named = Hosts.COMMAND, matches = "(?s).+")
+@Tag("long-kustomize")
+@Tag("on-kustomize")
 class ThreeNodeOverlayTest {
 
     private static final ClusterUnderLoad CLUSTER =

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests forced failovers on real servers: the automatic failover is refused, and an operator
  * requests one.
  */
+@Tag("core")
 class OrderedFailoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

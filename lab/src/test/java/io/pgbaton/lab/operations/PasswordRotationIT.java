@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the procedure of docs/operate/passwords.md on real servers. */
 @Tag("long-recovery")
+@Tag("reads-manual")
 class PasswordRotationIT {
     private static final Duration SOON = Duration.ofSeconds(90);
 

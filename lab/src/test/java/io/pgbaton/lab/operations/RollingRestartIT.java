@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a rolling restart applies a setting that requires a restart to every node while
  * clients write.
  */
+@Tag("core")
 class RollingRestartIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

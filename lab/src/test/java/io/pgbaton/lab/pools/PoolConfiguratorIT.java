@@ -28,7 +28,6 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.postgres.PgDialer;
 import io.pgbaton.lab.Lab;
-import io.pgbaton.lab.RecordsAotCaches;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.LabPools;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -64,7 +63,6 @@ import org.junit.jupiter.api.Test;
  * etcd itself. pg2 remains a standby, which is sufficient as a pool's target because the test only
  * reads.
  */
-@RecordsAotCaches
 class PoolConfiguratorIT {
 
     private static final String CLUSTER = LabClusterFile.CLUSTER;
@@ -79,14 +77,7 @@ class PoolConfiguratorIT {
 
     @BeforeAll
     static void start() throws Exception {
-        lab =
-                Lab.builder()
-                        .nodes(2)
-                        .etcd(1)
-                        .pgbouncer(true)
-                        .configurators(2)
-                        .training(true)
-                        .start();
+        lab = Lab.builder().nodes(2).etcd(1).pgbouncer(true).configurators(2).start();
         store = EtcdStore.connect(List.of(lab.etcdEndpoints().split(",")));
         soon(() -> assertThat(store.health().quorum()).isTrue());
         declared = Files.readString(LabClusterFile.write(lab, "0s"));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.lab.fault.StoppedProcess;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Verifies the PostgreSQL behavior that I6 relies on: when a commit waits for a standby, and when
  * it does not.
  */
+@Tag("each-version")
 class AcknowledgementIT {
 
     private static final String ABSENT = StandbyNames.any(1, List.of("nobody")).value();

@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests I11 and I12 on a real server: two deciders connect to one node, and the older one does not
  * know that it has been replaced.
  */
+@Tag("each-version")
 class LockedSessionIT {
 
     private static final Vertx VERTX = Vertx.vertx();

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Verifies how existing sessions are affected by settings that were written to the configuration
  * files but not yet reloaded.
  */
+@Tag("each-version")
 class ReloadIT {
 
     private static final String READ_ONLY = "default_transaction_read_only";

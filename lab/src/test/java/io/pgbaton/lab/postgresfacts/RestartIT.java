@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Verifies the PostgreSQL behavior that I12 and I13 rely on: which role, timeline and promise a
  * node has after a restart.
  */
+@Tag("each-version")
 class RestartIT {
 
     private static final String SOURCES = "7_70";

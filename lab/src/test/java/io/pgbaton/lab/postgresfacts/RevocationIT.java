@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Verifies the PostgreSQL behavior that I4 and I11 rely on: why only the handshake of step 3 proves
  * that a standby is revoked, and what an advisory lock and a reload guarantee.
  */
+@Tag("each-version")
 class RevocationIT {
 
     private static final String LOCK = "select pg_try_advisory_lock(4242)";

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the loss of one standby and then the primary. The last node is promoted, but serves no
  * clients until another node is back.
  */
+@Tag("core")
 class LastVoterIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

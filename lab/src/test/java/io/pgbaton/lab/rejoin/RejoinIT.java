@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that a killed primary rejoins automatically: it is prepared, starts as a standby, and
  * becomes a voter again.
  */
+@Tag("core")
 class RejoinIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
-import io.pgbaton.lab.RecordsAotCaches;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * Tests {@code whenShort: degrade} on real servers: writes continue without any standby, and become
  * synchronous again when one returns.
  */
-@RecordsAotCaches
 class WhenShortIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -39,7 +37,7 @@ class WhenShortIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.builder().withoutPools(3).training(true).start();
+        lab = Lab.builder().withoutPools(3).start();
         etcd = new EtcdJsonClient(lab);
         LabAdoption.adopt(lab, "0s");
         degrade();

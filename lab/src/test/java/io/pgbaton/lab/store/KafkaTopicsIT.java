@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long-kafka")
 @SuppressWarnings("NullAway.Init")
+@Tag("reads-manual")
 class KafkaTopicsIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests planned switchovers on real servers under load: completed, rolled back, and interrupted by
  * the decider's death.
  */
+@Tag("core")
 class SwitchoverIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -1,0 +1,127 @@
+#!/usr/bin/env bash
+# test-units.sh CHECKOUT ENVIRONMENT start | stop | run FUNCTION [ARGUMENT...]: starts or stops an environment of the tests, or runs one of
+# the functions unit_* in it. The package io.pgbaton.lab.suite calls this script, after the project has been built; its class ScriptUnits
+# assigns the functions to suites.
+set -euo pipefail
+here=$1 environment=$2 action=$3
+shift 3
+# shellcheck source=all.sh
+. "$here/lab/scripts/all.sh"
+cd -- "$here"
+
+# Runs Maven on what is already compiled.
+maven() {
+    local arguments=(--batch-mode --no-transfer-progress -Dstyle.color=never -Dbuilt "$@")
+    if [[ $PGBATON_TEST_MODE == toolbox ]]; then ./pgbaton mvn "${arguments[@]}"; else ./mvnw "${arguments[@]}"; fi
+}
+
+unit_format() { maven spotless:check; }
+
+unit_unit-tests() { maven --threads 2 --fail-at-end test; }
+
+unit_shellcheck() {
+    local shellcheck=(./pgbaton toolbox shellcheck)
+    if [[ $PGBATON_TEST_MODE != toolbox ]]; then
+        choose_unprivileged_home
+        ensure_unpacked shellcheck shellcheck
+        shellcheck=("$unpacked/usr/bin/shellcheck")
+    fi
+    # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
+    "${shellcheck[@]}" --severity=warning --exclude=SC2034,SC2154 --external-sources --source-path=SCRIPTDIR \
+        pgbaton .ci/run lab/scripts/*.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh} \
+        k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
+        packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
+        share/pgbaton-archive
+}
+
+unit_pyflakes() { ./pgbaton toolbox pyflakes3 lab/kubernetes/node; }
+
+unit_ansible-lint() {
+    local collections=$here/target/collections
+    mkdir -p "$collections/ansible_collections/pgbaton"
+    ln -sfn "$here/ansible" "$collections/ansible_collections/pgbaton/cluster"
+    cd ansible
+    ../pgbaton toolbox env "ANSIBLE_COLLECTIONS_PATH=$collections" ansible-lint --offline --profile production --nocolor
+}
+
+unit_release() {
+    ./pgbaton dist --jars
+    touch target/.packages
+    ./pgbaton toolbox unshare --net release/archive-test.sh "$here/target/packages"
+    ./pgbaton toolbox lab/scripts/pipelines-test.sh "$here"
+}
+
+unit_demo() { lab/scripts/demo-test.sh "$here"; }
+
+unit_entry-script() { lab/scripts/trouble-test.sh "$here"; }
+
+unit_older-jdk() { lab/scripts/older-jdk-test.sh "$here"; }
+
+unit_unprivileged-demo() { lab/scripts/unprivileged-test.sh "$here"; }
+
+unit_quick-start() { lab/scripts/quick-start-test.sh "$here"; }
+
+unit_hosts() { ./pgbaton hosts test "$1"; }
+
+unit_rolling-upgrade() { lab/scripts/upgrade-test.sh "$here" "$1"; }
+
+unit_mutation() { maven -Pmutation -pl libs/cluster,libs/operations,libs/node,failover-coordinator -am test; }
+
+coordinator_tests() { maven -pl failover-coordinator -am -Dsurefire.failIfNoSpecifiedTests=false "-Dtest=$1" "${@:2}" test; }
+
+unit_model() { coordinator_tests 'io.pgbaton.coordinator.model.*Test' -Dmodel.complete=true; }
+
+unit_kubernetes-pods() { coordinator_tests KubernetesPodsTest; }
+
+unit_worker() { test_jvm io.pgbaton.lab.suite.Worker; }
+
+# test_jvm CLASS: runs a program of the lab's tests. From a network namespace of its own it could not reach Kubernetes.
+test_jvm() {
+    local java=$here/lab/scripts/netns/bin/java
+    [[ $environment == lab ]] || java=java
+    cd lab
+    ../pgbaton toolbox --no-netns "$java" -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -ea --sun-misc-unsafe-memory-access=allow \
+        --enable-native-access=ALL-UNNAMED -Djqwik.database=target/jqwik-database -cp "$(test_class_path)" "$1"
+}
+
+# Succeeds if the file was written during this run of the tests.
+is_from_this_run() { [[ -e $1 ]] && (($(stat --format=%Y "$1") >= PGBATON_TEST_BEGUN)); }
+
+start_environment() {
+    case $environment in
+    lab)
+        [[ ! target/.trained -nt target/.built ]] || return 0
+        (test_jvm io.pgbaton.lab.AotTraining)
+        touch target/.trained
+        ;;
+    hosts)
+        hosts_can_boot
+        is_from_this_run target/.packages || ./pgbaton packages
+        ;;
+    kustomize | chart | chart_upgrade)
+        is_from_this_run target/images/test-images.tar || ./pgbaton images --with-test-images
+        if [[ $environment == chart_upgrade ]]; then build_earlier_images "${PGBATON_TEST_EARLIER:-0291604c}"; fi
+        start_kubernetes "${earlier_images[@]}" target/images/{pgbaton,test}-images.tar
+        touch target/kubernetes/started
+        ;;
+    esac
+}
+
+case $environment in
+checks | release)
+    # With autogroup scheduling (see sched(7)), a nice value applies only within a session, so set the session's too. Nice 10 leaves
+    # about a tenth of a CPU while a lab is busy.
+    echo 10 2>/dev/null >/proc/self/autogroup || :
+    renice -n 10 $$ >/dev/null
+    ;;
+kustomize | chart | chart_upgrade)
+    # shellcheck source=kubernetes.sh
+    . "$here/lab/scripts/kubernetes.sh"
+    ;;
+esac
+
+case $action in
+start) start_environment ;;
+stop) [[ ! -e target/kubernetes/started || $environment != @(kustomize|chart*) ]] || { rm target/kubernetes/started && "$kube" down; } ;;
+run) "unit_$1" "${@:2}" ;;
+esac

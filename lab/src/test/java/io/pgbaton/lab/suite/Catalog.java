@@ -1,0 +1,56 @@
+package io.pgbaton.lab.suite;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.pgbaton.lab.host.LabFailure;
+import io.pgbaton.lab.suite.Unit.Tier;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** All units of a checkout in the order in which they run, and the suites that consist of them. */
+record Catalog(List<Unit> units) {
+
+    static Catalog discover(Path checkout) {
+        return new Catalog(
+                Stream.concat(ScriptUnits.all(checkout).stream(), ClassUnits.all(checkout).stream())
+                        .sorted(Comparator.comparing(Unit::environment))
+                        .toList());
+    }
+
+    /** Returns the units up to a tier. A unit that runs a whole class replaces its short unit. */
+    List<Unit> upTo(Tier tier) {
+        List<Unit> included = matching(unit -> unit.tier().compareTo(tier) <= 0);
+        Set<String> names = included.stream().map(Unit::name).collect(toSet());
+        return included.stream()
+                .filter(unit -> !names.contains(unit.name() + Unit.WITH_LONG_TESTS))
+                .toList();
+    }
+
+    List<Unit> matching(Predicate<Unit> condition) {
+        return units.stream().filter(condition).toList();
+    }
+
+    /**
+     * Returns the units with these names. The name of a class also selects its nested classes.
+     *
+     * @throws LabFailure if a name selects nothing
+     */
+    List<Unit> named(List<String> names) {
+        for (String name : names) {
+            if (units.stream().noneMatch(unit -> hasName(unit, name))) {
+                throw new LabFailure(
+                        "there is no test named '" + name + "'",
+                        "List the tests: ./pgbaton test all --list");
+            }
+        }
+        return matching(unit -> names.stream().anyMatch(name -> hasName(unit, name)));
+    }
+
+    private static boolean hasName(Unit unit, String name) {
+        return unit.name().equals(name) || unit.name().startsWith(name + "$");
+    }
+}
