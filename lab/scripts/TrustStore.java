@@ -1,4 +1,3 @@
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -6,19 +5,15 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 
-/** Writes a JDK's {@code cacerts}. The arguments are that file, and then files in PEM format. */
+/** Writes a JDK's {@code cacerts}. The argument is that file; standard input has PEM text. */
 final class TrustStore {
 
     public static void main(String[] arguments) throws Exception {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        for (int i = 1; i < arguments.length; i++) {
-            try (InputStream file = Files.newInputStream(Path.of(arguments[i]))) {
-                for (Certificate certificate : factory.generateCertificates(file)) {
-                    store.setCertificateEntry("ca-" + store.size(), certificate);
-                }
-            }
+        for (Certificate certificate : factory.generateCertificates(System.in)) {
+            store.setCertificateEntry("ca-" + store.size(), certificate);
         }
         try (OutputStream file = Files.newOutputStream(Path.of(arguments[0]))) {
             store.store(file, "changeit".toCharArray());

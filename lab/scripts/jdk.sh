@@ -40,7 +40,8 @@ finish_jdk() {
     home=$(compgen -G "$unpacked/usr/lib/jvm/java-25-openjdk-*")
     [[ -s ${trusted[0]} ]] || mapfile -t trusted < <(find "$unpacked/usr/share/ca-certificates" /usr/local/share/ca-certificates -name '*.crt')
     rm -rf -- "$home/lib/security/cacerts" "$home/jmods"
-    "$home/bin/java" "$here/lab/scripts/TrustStore.java" "$home/lib/security/cacerts" "${trusted[@]}"
+    # Java cannot open a file with a non-ASCII name in every locale, and some of these have one.
+    awk 1 "${trusted[@]}" | "$home/bin/java" "$here/lab/scripts/TrustStore.java" "$home/lib/security/cacerts"
     ln -s -- "$home" "$unpacked/jdk"
 }
 

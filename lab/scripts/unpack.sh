@@ -23,32 +23,30 @@ ensure_unpacked() {
         exec 9>"$unpack_home/$name.lock"
         flock 9
         [[ -e $unpacked/versions ]] || unpack_anew "$name" "$@"
-    )
+    ) || exit
 }
 
 unpack_anew() {
-    local name=$1 log=$unpack_home/$1.log status=0
+    local name=$1 log=$unpack_home/$1.log
     shift
     say "unpacking $* from Debian 13 into $unpacked (once)"
     rm -rf -- "$unpacked"
     # shellcheck disable=SC2064 # $unpacked must expand now
     trap "rm -rf -- $(printf %q "$unpacked")" EXIT
     trap 'exit 130' INT TERM HUP
-    # In a condition, errexit would not apply to the steps.
-    set +e
-    (
-        set -e
-        download_packages "$unpacked/.apt" patchelf "$@"
-        relocate_packages
-        if declare -F "finish_$name" >/dev/null; then "finish_$name"; fi
-    ) </dev/null >"$log" 2>&1
-    status=$?
-    set -e
-    ((status == 0)) || failed "$log" "the packages $* could not be unpacked."
+    # A subshell would ignore errexit if a caller is part of a condition, so the steps run in a new shell.
+    bash -euo pipefail -c "$(declare -p here suite debian_keyring unpacked && declare -f); unpack_steps \"\$@\"" - "$name" "$@" </dev/null >"$log" 2>&1 ||
+        failed "$log" "the packages $* could not be unpacked."
     (cd -- "$unpacked/.apt" && printf '%s\n' *.deb) >"$unpacked/versions.new"
     rm -rf -- "$unpacked/.apt"
     mv -- "$unpacked/versions.new" "$unpacked/versions"
     trap - EXIT
+}
+
+unpack_steps() {
+    download_packages "$unpacked/.apt" patchelf "${@:2}"
+    relocate_packages
+    if declare -F "finish_$1" >/dev/null; then "finish_$1"; fi
 }
 
 # download_packages DIRECTORY PACKAGE...: downloads the packages and the libraries that they depend on. Uses this machine's apt-get and its
