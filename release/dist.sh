@@ -8,11 +8,11 @@ dist() {
     . "$here/release/built.sh"
     # The packages lack the operator, which runs only on Kubernetes.
     local natives=("${services[@]}" operator)
-    version=$(project_version)
     while (($#)); do
         case $1 in
         --jars) jars=1 ;;
         --tag)
+            version=$(project_version)
             [[ $version != *-SNAPSHOT ]] || die "dist --tag ${2-}: pom.xml has the version $version, which is not a release version." \
                 "Run release/set-version.sh ${version%-SNAPSHOT}, commit, and tag that commit."
             [[ ${2-} == "v$version" ]] || die "dist --tag ${2-}: pom.xml has the version $version." "The tag must be v$version."
@@ -23,6 +23,8 @@ dist() {
         esac
         shift
     done
+    require_root
+    version=$(project_version)
     [[ -n $jars ]] || docker info >/dev/null 2>&1 || die "native executables are built in a container, but Docker is not reachable." \
         "Start Docker, or package the services as jars: ./pgbaton dist --jars"
     cd -- "$here" || exit
