@@ -99,12 +99,20 @@ start_environment() {
         is_from_this_run target/.packages || ./pgbaton packages
         ;;
     kustomize | chart | chart_upgrade)
+        # An interrupted run has left its cluster.
+        stop_environment
         is_from_this_run target/images/test-images.tar || ./pgbaton images --with-test-images
         if [[ $environment == chart_upgrade ]]; then build_earlier_images "${PGBATON_TEST_EARLIER:-0291604c}"; fi
         start_kubernetes "${earlier_images[@]}" target/images/{pgbaton,test}-images.tar
         touch target/kubernetes/started
         ;;
     esac
+}
+
+stop_environment() {
+    [[ $environment == @(kustomize|chart*) && -e target/kubernetes/started ]] || return 0
+    "$kube" down
+    rm target/kubernetes/started
 }
 
 case $environment in
@@ -122,6 +130,6 @@ esac
 
 case $action in
 start) start_environment ;;
-stop) [[ ! -e target/kubernetes/started || $environment != @(kustomize|chart*) ]] || { rm target/kubernetes/started && "$kube" down; } ;;
+stop) stop_environment ;;
 run) "unit_$1" "${@:2}" ;;
 esac
