@@ -144,7 +144,7 @@ public record PostgresServer(
             statements.append(
                     "ALTER ROLE %s PASSWORD '%s';\n".formatted(role.user(), secrets.scram(role)));
         }
-        template().psql(new LocalSocket(sockets()), "postgres", statements.toString());
+        asSuperuser(statements.toString());
     }
 
     /**
@@ -169,7 +169,17 @@ public record PostgresServer(
 
     /** Runs statements in database postgres as the superuser, over this node's own socket. */
     public void asSuperuser(String statements) {
-        template().psql(new LocalSocket(sockets()), "postgres", statements);
+        Commands.runAsPostgres(
+                statements,
+                List.of(
+                        programs() + "psql",
+                        "--no-psqlrc",
+                        "--quiet",
+                        "--set=ON_ERROR_STOP=1",
+                        "--host=" + new LocalSocket(sockets()).host(),
+                        "--port=" + PORT,
+                        "--username=postgres",
+                        "--dbname=postgres"));
     }
 
     /** Connects directly to this node, bypassing the pools. */
@@ -218,12 +228,8 @@ public record PostgresServer(
     }
 
     private void copyTemplate() {
-        template().copyTo(data());
+        new PostgresTemplate(programs()).copyTo(data());
         new DataChecksums(run).applyTo(data());
-    }
-
-    private PostgresTemplate template() {
-        return new PostgresTemplate(programs());
     }
 
     private PostgresTls tls() {

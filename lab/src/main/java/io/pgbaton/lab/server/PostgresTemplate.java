@@ -1,5 +1,7 @@
 package io.pgbaton.lab.server;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.Machine;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -33,7 +36,8 @@ record PostgresTemplate(String programs) {
      * Server options for building the template. WAL recycling is off, because this setup load
      * should not leave preallocated segments.
      */
-    private static final String OPTIONS = "-c listen_addresses= -c fsync=off -c wal_recycle=off";
+    private static final List<String> OPTIONS =
+            List.of("--exit_on_error=on", "--fsync=off", "--wal_recycle=off");
 
     private static final String ROLES = resource("/io/pgbaton/lab/roles.sql") + grants();
 
@@ -58,7 +62,6 @@ record PostgresTemplate(String programs) {
     private void build(Path template) {
         Path work = RunFolder.DATA.resolve("postgres.new-" + ProcessHandle.current().pid());
         String data = work.resolve("data").toString();
-        LocalSocket socket = new LocalSocket(work);
         Commands.run("rm", "-rf", work.toString());
         Commands.run("install", "-d", "-m", "700", work.toString());
         Machine.giveToPostgres(work);
@@ -74,26 +77,9 @@ record PostgresTemplate(String programs) {
                     "--auth-local=peer",
                     "--auth-host=scram-sha-256",
                     "--no-sync");
-            if (!Machine.privileged()) {
-                Files.writeString(Path.of(data, "pg_hba.conf"), LocalSocket.access());
-                Files.writeString(Path.of(data, "pg_ident.conf"), LocalSocket.userMap());
-            }
-            String options =
-                    "%s -p %d -k %s".formatted(OPTIONS, PostgresServer.PORT, socket.host());
-            asPostgres(
-                    programs + "pg_ctl",
-                    "--pgdata=" + data,
-                    "--options=" + options,
-                    "--wait",
-                    "--log=" + work.resolve("log"),
-                    "start");
-            try {
-                psql(socket, "postgres", ROLES);
-                psql(socket, "postgres", "CREATE DATABASE orders OWNER app;\n");
-            } finally {
-                asPostgres(
-                        programs + "pg_ctl", "--pgdata=" + data, "--wait", "--mode=fast", "stop");
-            }
+            Files.writeString(Path.of(data, "pg_ident.conf"), LocalSocket.userMap(), APPEND);
+            execute(data, ROLES);
+            execute(data, "CREATE DATABASE orders OWNER app;\n");
             Commands.run("sync", "-f", data);
             Files.move(work.resolve("data"), template);
         } catch (FileAlreadyExistsException e) {
@@ -106,19 +92,16 @@ record PostgresTemplate(String programs) {
         }
     }
 
-    /** Runs statements over a node's own socket, where the superuser needs no password. */
-    void psql(LocalSocket socket, String database, String statements) {
-        Commands.runAsPostgres(
-                statements,
-                List.of(
-                        programs + "psql",
-                        "--no-psqlrc",
-                        "--quiet",
-                        "--set=ON_ERROR_STOP=1",
-                        "--host=" + socket.host(),
-                        "--port=" + PostgresServer.PORT,
-                        "--username=postgres",
-                        "--dbname=" + database));
+    /**
+     * Runs statements in single-user mode. A server would belong to none of the lab's process
+     * groups, and would keep running after Ctrl-C.
+     */
+    private void execute(String data, String statements) {
+        List<String> command =
+                new ArrayList<>(List.of(programs + "postgres", "--single", "-j", "-D", data));
+        command.addAll(OPTIONS);
+        command.add("postgres");
+        Commands.runAsPostgres(statements, command);
     }
 
     private static void asPostgres(String... command) {
