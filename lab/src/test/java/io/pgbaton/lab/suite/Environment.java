@@ -5,10 +5,10 @@ import java.util.Locale;
 
 /**
  * What units need in order to run, in the order in which they run. {@code
- * lab/scripts/test-environments.sh} installs, starts and stops each environment.
+ * lab/scripts/test-units.sh} starts and stops each environment.
  */
 enum Environment {
-    /** The linters and the unit tests. */
+    /** The linters, the unit tests and the model. */
     CHECKS(0, 5),
     /** The tools that build a release. */
     RELEASE(0, 15),

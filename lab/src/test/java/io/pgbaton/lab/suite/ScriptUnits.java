@@ -47,7 +47,7 @@ final class ScriptUnits {
                                 script("older-jdk", STANDARD, ALONE),
                                 script("unprivileged-demo", STANDARD, ALONE),
                                 script("quick-start", STANDARD, ALONE),
-                                unit("model", LONG, ALONE, new MavenTests("model"), "model"),
+                                unit("model", LONG, CHECKS, new MavenTests("model"), "model"),
                                 unit("mutation", LONG, ALONE, call("mutation"), "mutation"),
                                 rollingUpgrade("0.1.0", "89ba683"),
                                 rollingUpgrade("0.5.0", "0291604c"),
