@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.pgbaton.lab.suite.History.Status;
 import io.pgbaton.lab.suite.Outcome.Problem;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,10 +34,10 @@ record Report(List<History> histories, ResultStore store) {
                     "FLAKY: %s passed after it had failed on the same sources; log of the failure: %s"
                             .formatted(
                                     history.unit().name(),
-                                    log(history.lastFailure().orElseThrow())));
+                                    store.log(history.lastFailure().orElseThrow())));
         }
         for (History history : with(Status.FAILED)) {
-            String log = log(history.results().getLast());
+            Path log = store.log(history.results().getLast());
             out.accept("FAILED: " + history.unit().name() + "; log: " + log);
             history.problems().forEach(problem -> print(problem, out));
         }
@@ -63,10 +64,6 @@ record Report(List<History> histories, ResultStore store) {
                 .limit(REASON_LINES)
                 .map(line -> line.substring(0, Math.min(line.length(), LINE_LENGTH)))
                 .forEach(line -> out.accept("    " + line));
-    }
-
-    private String log(Result result) {
-        return store.log(result.unit(), result.startedMillis()).toString();
     }
 
     private List<History> with(Status status) {

@@ -75,6 +75,42 @@ class ResultsTest {
     }
 
     @Test
+    void shouldKeepTheResultsOfAUnitThatAChangeDoesNotAffect() {
+        // Given
+        record(UNIT, Outcome.PASSED);
+        Path first = store().current();
+        write("unrelated", "1");
+        Outcome failure = Outcome.failure("SomeIT#test", "a race");
+        record(UNIT, failure);
+
+        // When
+        write("unrelated", "2");
+        ResultStore store = storeWithUnitAffectedBy("related");
+
+        // Then
+        List<Result> found = store.results(UNIT);
+        assertThat(found).extracting(Result::outcome).containsExactly(Outcome.PASSED, failure);
+        assertThat(store.log(found.getFirst())).hasParentRaw(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"added", "changed", "removed"})
+    void shouldForgetTheResultsOfAUnitThatAChangeAffects(String path) throws IOException {
+        // Given
+        write("changed", "old");
+        write("removed", "old");
+        record(UNIT, Outcome.PASSED);
+
+        // When
+        write("added", "new");
+        write("changed", "new");
+        Files.delete(checkout.resolve("removed"));
+
+        // Then
+        assertThat(storeWithUnitAffectedBy(path).results(UNIT)).isEmpty();
+    }
+
+    @Test
     void shouldRecordNothingIfASourceChangesDuringTheTest() {
         // Given
         ResultStore before = store();
@@ -181,7 +217,12 @@ class ResultsTest {
     }
 
     private ResultStore store() {
-        return new ResultStore(results, Fingerprint.of(checkout));
+        return ResultStore.open(results, checkout);
+    }
+
+    private ResultStore storeWithUnitAffectedBy(String path) {
+        return store().includingUnaffected(
+                        paths -> paths.contains(path) ? List.of(UNIT) : List.of());
     }
 
     private History history(Unit unit) {

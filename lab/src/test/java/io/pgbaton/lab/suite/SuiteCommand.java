@@ -97,7 +97,7 @@ public final class SuiteCommand implements Callable<Integer> {
             say("these tests take about " + all.length(units).toMinutes() + " minutes in sequence");
             return 0;
         }
-        ResultStore store = new ResultStore(results, Fingerprint.of(checkout));
+        ResultStore store = openStore(catalog);
         List<History> histories =
                 report
                         ? units.stream().map(u -> history(u, store.results(u))).toList()
@@ -152,6 +152,21 @@ public final class SuiteCommand implements Callable<Integer> {
                                 "changed files: %d; selected long tests: %d"
                                         .formatted(operands.size(), units.size())));
         return units;
+    }
+
+    /**
+     * For {@code test changed}, the sources of a test are the files that select it. A correction
+     * after hours of tests then repeats only the tests that it can affect.
+     */
+    private ResultStore openStore(Catalog catalog) {
+        ResultStore store = ResultStore.open(results, checkout);
+        if (suite != Suite.CHANGED) {
+            return store;
+        }
+        Subjects subjects = Subjects.of(checkout);
+        UsedClasses usedClasses = UsedClasses.of(checkout);
+        return store.includingUnaffected(
+                paths -> new ChangedSources(paths, subjects, usedClasses).select(catalog));
     }
 
     /** Runs the units that are due. Earlier results count only with {@code --resume}. */
