@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.server.PostgresPrograms;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -185,7 +186,7 @@ class RestartIT {
         Commands.runAsPostgres(
                 "",
                 List.of(
-                        "/usr/lib/postgresql/17/bin/pg_rewind",
+                        new PostgresPrograms(facts.lab().run()).folder() + "pg_rewind",
                         "--no-sync",
                         "--target-pgdata=" + target.data(),
                         "--source-server=user=postgres dbname=postgres host="
