@@ -57,7 +57,9 @@ unit_entry-script() { lab/scripts/trouble-test.sh "$here"; }
 
 unit_older-jdk() { lab/scripts/older-jdk-test.sh "$here"; }
 
-unit_unprivileged-demo() { lab/scripts/unprivileged-test.sh "$here"; }
+unit_unprivileged-demo() { lab/scripts/unprivileged-test.sh "$here" demo; }
+
+unit_unprivileged-suite() { lab/scripts/unprivileged-test.sh "$here" suite; }
 
 unit_quick-start() { lab/scripts/quick-start-test.sh "$here"; }
 

@@ -49,6 +49,12 @@ final class ScriptUnits {
                                 script("quick-start", STANDARD, ALONE),
                                 unit("model", LONG, CHECKS, new MavenTests("model"), "model"),
                                 unit("mutation", LONG, ALONE, call("mutation"), "mutation"),
+                                unit(
+                                        "unprivileged-suite",
+                                        LONG,
+                                        ALONE,
+                                        call("unprivileged-suite"),
+                                        "unprivileged"),
                                 rollingUpgrade("0.1.0", "89ba683"),
                                 rollingUpgrade("0.5.0", "0291604c"),
                                 rollingUpgrade("0.6.0", "36ed71d4"),

@@ -177,7 +177,9 @@ public final class SuiteCommand implements Callable<Integer> {
         if (due.size() < units.size()) {
             say((units.size() - due.size()) + " tests have already passed on these sources");
         }
-        install(due);
+        if (!unprivileged) {
+            install(due);
+        }
         say("running %d tests; logs: %s".formatted(due.size(), store.current()));
         Processes processes = new Processes();
         processes.endAllOnExit();
