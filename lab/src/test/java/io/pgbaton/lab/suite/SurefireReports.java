@@ -48,11 +48,18 @@ record SurefireReports(Path checkout) {
     /** Counts the elements, because a report's own totals omit the tests of nested classes. */
     private static Outcome read(Path report) {
         try {
-            NodeList tests =
+            Element suite =
                     DocumentBuilderFactory.newDefaultInstance()
                             .newDocumentBuilder()
                             .parse(report.toFile())
-                            .getElementsByTagName("testcase");
+                            .getDocumentElement();
+            NodeList tests = suite.getElementsByTagName("testcase");
+            if (tests.getLength() == 0) {
+                // Surefire reports neither the tests nor the reason in this case.
+                return Outcome.skip(
+                        simpleName(suite.getAttribute("name")),
+                        "the class ran no test; see the assumptions in its @BeforeAll method");
+            }
             Outcome outcome = Outcome.EMPTY;
             for (int i = 0; i < tests.getLength(); i++) {
                 outcome = outcome.plus(outcome((Element) tests.item(i)));
@@ -64,7 +71,7 @@ record SurefireReports(Path checkout) {
     }
 
     private static Outcome outcome(Element test) {
-        String className = test.getAttribute("classname").replaceFirst(".*\\.", "");
+        String className = simpleName(test.getAttribute("classname"));
         String method = test.getAttribute("name").replaceFirst("[(\\[{].*", "");
         String name = method.isEmpty() ? className : className + "#" + method;
         for (String tag : List.of("failure", "error")) {
@@ -74,8 +81,17 @@ record SurefireReports(Path checkout) {
         }
         if (test.getElementsByTagName("skipped").item(0) instanceof Element skipped) {
             String reason = skipped.getAttribute("message") + skipped.getTextContent();
-            return Outcome.skip(name, reason.lines().findFirst().orElse("no reason given"));
+            return Outcome.skip(
+                    name,
+                    reason.replaceFirst("^[\\w.]+Exception: ", "")
+                            .lines()
+                            .findFirst()
+                            .orElse("no reason given"));
         }
         return Outcome.PASSED;
+    }
+
+    private static String simpleName(String className) {
+        return className.replaceFirst(".*\\.", "");
     }
 }

@@ -14,7 +14,7 @@ public final class InstalledPostgres {
         try {
             return ServerPrograms.ofVersion("17");
         } catch (BackupException e) {
-            return abort("PostgreSQL 17 is not installed; ./pgbaton test runs this test");
+            return abort("PostgreSQL 17 is not installed");
         }
     }
 }
