@@ -21,7 +21,7 @@ record Durations(Map<String, Long> seconds) {
 
     private static final String HEADER =
             """
-            # The elapsed seconds of each test on two cores at 2.0 GHz. They determine the shards, the timeouts, and what fits into a time limit.
+            # The elapsed seconds of each test in its last measurement on two cores. They determine the shards, the timeouts, and what fits into a time limit.
             # To update them after a run: ./pgbaton test all --report --save-durations
             """;
 

@@ -35,12 +35,16 @@ final class ProcessRunner implements UnitRunner {
     }
 
     @Override
-    public Outcome run(Unit unit, Duration timeout, Path log) {
+    public void ensureStarted(Path log) {
         requireNotInterrupted();
         if (latestLog == null) {
             startFailure = script(List.of("start"), START_OR_STOP, log);
         }
         latestLog = log;
+    }
+
+    @Override
+    public Outcome run(Unit unit, Duration timeout, Path log) {
         Outcome outcome =
                 startFailure
                         .map(why -> Outcome.failure(unit.name(), "its environment " + why))

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.suite;
 
 import io.pgbaton.lab.host.LabFailure;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -42,9 +43,11 @@ final class ResultRecorder implements Schedule.Recorder {
     @Override
     public void runAndRecord(Unit unit, UnitRunner runner) {
         long started = clock.millis();
-        Outcome outcome =
-                runner.run(unit, durations.timeout(unit), store.log(unit.name(), started));
-        long seconds = Duration.ofMillis(clock.millis() - started).toSeconds();
+        Path log = store.log(unit.name(), started);
+        runner.ensureStarted(log);
+        long ready = clock.millis();
+        Outcome outcome = runner.run(unit, durations.timeout(unit), log);
+        long seconds = Duration.ofMillis(clock.millis() - ready).toSeconds();
         Fingerprint tested = store.fingerprint().relevantTo(unit);
         if (!currentFiles.get().relevantTo(unit).equals(tested)) {
             throw new LabFailure(

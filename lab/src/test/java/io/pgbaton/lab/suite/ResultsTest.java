@@ -132,6 +132,20 @@ class ResultsTest {
     }
 
     @Test
+    void shouldNotCountTheStartOfTheEnvironmentInTheDuration() {
+        // When
+        record(
+                UNIT,
+                () -> {
+                    millis += 5_000;
+                    return Outcome.PASSED;
+                });
+
+        // Then
+        assertThat(store().results(UNIT)).extracting(Result::seconds).containsExactly(5L);
+    }
+
+    @Test
     void shouldReportAPassAfterAFailureAsFlaky() {
         // When
         record(UNIT, Outcome.failure("SomeIT#test", "a race"));
@@ -198,6 +212,11 @@ class ResultsTest {
     private void record(Unit unit, Supplier<Outcome> test) {
         UnitRunner runner =
                 new UnitRunner() {
+                    @Override
+                    public void ensureStarted(Path log) {
+                        millis += 60_000;
+                    }
+
                     @Override
                     public Outcome run(Unit unit, Duration timeout, Path log) {
                         return test.get();
