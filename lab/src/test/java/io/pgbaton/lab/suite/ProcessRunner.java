@@ -55,12 +55,16 @@ final class ProcessRunner implements UnitRunner {
 
     @Override
     public void close() {
-        if (worker != null) {
-            worker.close();
-        }
+        closeWorker();
         if (latestLog != null && !processes.interrupted()) {
             script(List.of("stop"), START_OR_STOP, latestLog)
                     .ifPresent(why -> System.err.println("pgbaton: the cleanup " + why));
+        }
+    }
+
+    private void closeWorker() {
+        if (worker != null) {
+            worker.close();
         }
     }
 
@@ -76,7 +80,8 @@ final class ProcessRunner implements UnitRunner {
                 yield tests.failed().isEmpty() ? failure.map(tests::plus).orElse(tests) : tests;
             }
             case JUnitClass test -> {
-                if (worker == null || !worker.isAlive()) {
+                if (worker == null || !worker.canRun(test)) {
+                    closeWorker();
                     worker = new WorkerProcess(processes.start(builder(List.of("run", "worker"))));
                 }
                 yield worker.run(unit.name(), test, timeout, log);

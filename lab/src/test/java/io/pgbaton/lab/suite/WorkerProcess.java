@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The connection to a JVM that runs {@link Worker}. */
@@ -18,6 +20,7 @@ final class WorkerProcess implements AutoCloseable {
     private final Process process;
     private final PrintWriter requests;
     private final BufferedReader replies;
+    private final Set<String> usedClasses = new HashSet<>();
 
     WorkerProcess(Process process) {
         this.process = process;
@@ -25,12 +28,14 @@ final class WorkerProcess implements AutoCloseable {
         this.replies = process.inputReader(UTF_8);
     }
 
-    boolean isAlive() {
-        return process.isAlive();
+    /** A class runs only once in a JVM, because it may have closed what its static fields hold. */
+    boolean canRun(JUnitClass test) {
+        return process.isAlive() && !usedClasses.contains(test.className());
     }
 
     /** Runs a class. After the timeout, ends the JVM and reports a failure. */
     Outcome run(String unit, JUnitClass test, Duration timeout, Path log) {
+        usedClasses.add(test.className());
         requests.println(Worker.encode(new Worker.Request(test, log.toString())));
         CompletableFuture<Outcome> reply =
                 CompletableFuture.supplyAsync(() -> reply(unit), Thread::startVirtualThread);

@@ -98,13 +98,28 @@ class WorkerTest {
 
             // Then
             assertThat(outcome.failed()).singleElement().asString().contains("timed out");
-            assertThat(worker.isAlive()).isFalse();
+            assertThat(worker.canRun(action(MixedTest.class, false))).isFalse();
         }
     }
 
+    @Test
+    void shouldNeedAnotherWorkerToRunAClassAgain() {
+        try (WorkerProcess worker = start()) {
+            // When
+            run(worker, MixedTest.class, false, TIMEOUT);
+
+            // Then
+            assertThat(worker.canRun(action(MixedTest.class, true))).isFalse();
+            assertThat(worker.canRun(action(BrokenSetupTest.class, false))).isTrue();
+        }
+    }
+
+    private static JUnitClass action(Class<?> test, boolean whole) {
+        return new JUnitClass(test.getName(), whole, Map.of("sample", "set"));
+    }
+
     private Outcome run(WorkerProcess worker, Class<?> test, boolean whole, Duration timeout) {
-        JUnitClass action = new JUnitClass(test.getName(), whole, Map.of("sample", "set"));
-        return worker.run("unit", action, timeout, logs.resolve("log"));
+        return worker.run("unit", action(test, whole), timeout, logs.resolve("log"));
     }
 
     private static WorkerProcess start() {
