@@ -41,9 +41,9 @@ class ChartUpgradeTest {
     private static final String MORE_CPU =
             "spec: {containers: [{name: pgbouncer, resources: {requests: {cpu: 200m}}}]}";
 
-    /** What psql reports when the only pool stops. */
+    /** What psql reports when the only pool stops: its last message, EOF, a reset or a refusal. */
     private static final String POOL_STOPPED =
-            ".*(server shutting down|SSL SYSCALL error: EOF|Connection refused).*";
+            ".*(server shutting down|SSL SYSCALL error: EOF|server closed the connection|Connection refused).*";
 
     /** Until the pool has restarted, some logins get no answer instead of a refusal. */
     private static final String POOL_DOWN = POOL_STOPPED + "|.*timeout expired";
