@@ -49,7 +49,8 @@ test_demo() {
 
 test_suite() {
     copy_checkout --exclude=target
-    in_home "$home" 'a clone/pgbaton' test 2>&1 | tee "$home/output"
+    # Java takes the home directory from /etc/passwd, and the user cannot write to that one.
+    in_home "$home" env "MAVEN_OPTS=-Duser.home=$home" 'a clone/pgbaton' test 2>&1 | tee "$home/output"
     grep -q 'left out for lack of privileges: .*FailoverIT' "$home/output" || die "the suite did not name the tests that it left out."
 }
 
