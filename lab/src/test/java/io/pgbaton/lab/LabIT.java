@@ -99,6 +99,20 @@ class LabIT {
         return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[40 - 3]);
     }
 
+    /** pg_dump and pg_upgrade take objects with lower OIDs for built-in ones. */
+    @Test
+    void shouldCreateItsObjectsWithTheOidsOfUserObjects() throws SQLException {
+        assertThat(
+                        one(
+                                "pg1",
+                                """
+                                select min(oid) >= 16384 from (
+                                  select oid from pg_roles where rolname = 'app'
+                                  union all select oid from pg_database where datname = 'orders') created
+                                """))
+                .isEqualTo("t");
+    }
+
     @Test
     void shouldReplicateWhatIsWrittenThroughThePool() throws SQLException {
         // Given

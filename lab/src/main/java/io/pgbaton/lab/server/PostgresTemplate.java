@@ -39,6 +39,13 @@ record PostgresTemplate(String programs) {
     private static final List<String> OPTIONS =
             List.of("--exit_on_error=on", "--fsync=off", "--wal_recycle=off");
 
+    /**
+     * The lowest OID of a user's object (FirstNormalObjectId in PostgreSQL's transam.h). In
+     * single-user mode, PostgreSQL continues with the lower OIDs that initdb assigns, and pg_dump
+     * and pg_upgrade would then omit the extensions as built-in.
+     */
+    private static final int FIRST_USER_OID = 16384;
+
     private static final String ROLES = resource("/io/pgbaton/lab/roles.sql") + grants();
 
     /** Copies the template to a node's data directory. */
@@ -48,8 +55,8 @@ record PostgresTemplate(String programs) {
 
     private Path ready() {
         String version = Commands.run(programs + "postgres", "--version").strip();
-        String key =
-                Integer.toHexString((version + SEGMENT_MEGABYTES + OPTIONS + ROLES).hashCode());
+        String recipe = version + SEGMENT_MEGABYTES + FIRST_USER_OID + OPTIONS + ROLES;
+        String key = Integer.toHexString(recipe.hashCode());
         Path template = RunFolder.DATA.resolve("postgres-" + key);
         synchronized (PostgresTemplate.class) {
             if (!Files.isDirectory(template)) {
@@ -77,6 +84,7 @@ record PostgresTemplate(String programs) {
                     "--auth-local=peer",
                     "--auth-host=scram-sha-256",
                     "--no-sync");
+            asPostgres(programs + "pg_resetwal", "--next-oid=" + FIRST_USER_OID, data);
             Files.writeString(Path.of(data, "pg_ident.conf"), LocalSocket.userMap(), APPEND);
             execute(data, ROLES);
             execute(data, "CREATE DATABASE orders OWNER app;\n");
