@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 final class PgUpgradeFailure {
 
     private static final Pattern LOG = Pattern.compile("\"?([^\\s\"]+\\.log)\"?");
+    private static final Pattern ERROR = Pattern.compile("pg_\\w+: error: ");
     private static final int MOST = 600;
     private static final int LAST = 3;
 
@@ -70,9 +72,19 @@ final class PgUpgradeFailure {
         return found.toString();
     }
 
+    /**
+     * Returns the last lines of a log. They include an error of pg_dump or pg_restore, which is
+     * followed by a statement of any length.
+     */
     private static String last(String text) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
-        return joined(lines.stream().skip(Math.max(0, lines.size() - LAST)));
+        int tail = Math.max(0, lines.size() - LAST);
+        int first =
+                IntStream.range(0, tail)
+                        .filter(line -> ERROR.matcher(lines.get(line)).lookingAt())
+                        .findFirst()
+                        .orElse(tail);
+        return joined(lines.stream().skip(first));
     }
 
     private static String joined(Stream<String> lines) {

@@ -46,6 +46,25 @@ class PgUpgradeFailureTest {
     }
 
     @Test
+    void shouldQuoteTheErrorThatPrecedesALongStatement() throws IOException {
+        // Given
+        Path log = file("log/pg_upgrade_dump_5.log");
+        Files.writeString(
+                log,
+                """
+                pg_restore: creating TABLE "public.place"
+                pg_restore: error: could not execute query: ERROR:  type "point3" does not exist
+                Command was: CREATE TABLE "public"."place" (
+                """
+                        + "    \"corner\" \"point3\",\n".repeat(100));
+
+        // Then
+        assertThat(told("Consult the last few lines of \"" + log + "\" for the cause"))
+                .contains("type \"point3\" does not exist", "Command was: CREATE TABLE")
+                .doesNotContain("creating TABLE");
+    }
+
+    @Test
     void shouldOtherwiseQuoteTheEndOfPgUpgradesOutput() {
         assertThat(told("a\nb\nno room\nFailure, exiting\n"))
                 .endsWith(": b; no room; Failure, exiting");
