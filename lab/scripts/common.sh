@@ -22,7 +22,7 @@ export PGBATON_RUNS_SEEN_AS=$runs
 root_demo_home=/var/cache/pgbaton-demo
 
 # The lab's clients run in its JVM, and SCRAM logins (4096 rounds of SHA-256) need the C2 compiler, so it stays enabled.
-java_quietly=(java -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
+java_quietly=(java -XX:+UseSerialGC -Djdk.virtualThreadScheduler.parallelism=16 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED)
 
 # Prints the version in pom.xml: 1.2.3 for a release, 1.2.3-SNAPSHOT before it.
 project_version() { sed -nE 's,^ *<revision>([^<]+)</revision>.*,\1,p' "$here/pom.xml"; }

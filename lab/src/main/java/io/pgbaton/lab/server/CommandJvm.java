@@ -69,6 +69,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
         }
     }
 
+    /** Returns the command line, with the same JVM options as the packaged command. */
     private List<String> words(List<String> options) {
         Path target = target();
         List<String> words = new ArrayList<>();
@@ -79,6 +80,9 @@ public record CommandJvm(Path checkout, RunFolder run) {
                         "java",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-Xmx256m",
+                        "-Djdk.virtualThreadScheduler.parallelism=16",
+                        "-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1",
                         "--sun-misc-unsafe-memory-access=allow",
                         "--enable-native-access=ALL-UNNAMED"));
         words.addAll(options);
