@@ -81,6 +81,7 @@ public sealed class AdoptedLab
         if (context.getExecutionException().isEmpty() || beyondRepair()) {
             return;
         }
+        FailureDetails.addTo(context.getExecutionException().orElseThrow(), lab());
         try {
             new Repair(lab()).repairAll();
         } catch (LabFailure e) {

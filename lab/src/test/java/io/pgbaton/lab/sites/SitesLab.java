@@ -8,11 +8,11 @@ import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.ClusterInspector;
+import io.pgbaton.lab.FailureDetails;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.Site;
 import io.pgbaton.lab.host.Await;
-import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,11 +63,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
     @Override
     public void afterEach(ExtensionContext context) {
         if (context.getExecutionException().isPresent() && running != null) {
-            System.err.println(
-                    "Logs of "
-                            + context.getDisplayName()
-                            + ": "
-                            + RunFolder.seenFromOutside(running.run().logs()));
+            FailureDetails.addTo(context.getExecutionException().orElseThrow(), running);
             afterAll(context);
         }
     }

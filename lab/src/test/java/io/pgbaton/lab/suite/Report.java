@@ -7,6 +7,7 @@ import io.pgbaton.lab.suite.Outcome.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The summary and the exit status of a suite. */
 record Report(List<History> histories, ResultStore store) {
@@ -14,8 +15,12 @@ record Report(List<History> histories, ResultStore store) {
     static final int FAILED = 1;
     static final int INCOMPLETE = 3;
 
-    private static final int REASON_LINES = 25;
+    private static final int REASON_LINES = 60;
     private static final int LINE_LENGTH = 400;
+
+    /** Matches the stack frames of the JDK and of libraries, which only the log shows. */
+    private static final Pattern FOREIGN_FRAME =
+            Pattern.compile("\\s+at (?!io\\.pgbaton\\.)\\S+\\(.*\\)");
 
     int exitStatus() {
         if (!with(Status.FAILED).isEmpty()) {
@@ -61,6 +66,7 @@ record Report(List<History> histories, ResultStore store) {
         out.accept("  " + problem.test());
         problem.reason()
                 .lines()
+                .filter(FOREIGN_FRAME.asMatchPredicate().negate())
                 .limit(REASON_LINES)
                 .map(line -> line.substring(0, Math.min(line.length(), LINE_LENGTH)))
                 .forEach(line -> out.accept("    " + line));

@@ -168,6 +168,24 @@ class ResultsTest {
     }
 
     @Test
+    void shouldPrintWhatFollowsTheStackTraceOfAFailure() {
+        // Given
+        String trace =
+                "java.lang.AssertionError: too late\n"
+                        + "\tat io.pgbaton.lab.SomeIT.test(SomeIT.java:7)\n"
+                        + "\tat java.base/java.lang.Thread.run(Thread.java:1474)\n".repeat(100)
+                        + "\tSuppressed: the lab's status\n  at least one standby is down";
+
+        // When
+        record(UNIT, Outcome.failure("SomeIT#test", trace));
+
+        // Then
+        assertThat(printed(UNIT))
+                .contains("too late", "SomeIT.java:7", "at least one standby is down")
+                .doesNotContain("Thread.java");
+    }
+
+    @Test
     void shouldAcceptOnlyTheSkipsOfTheAllowlist() {
         // When
         record(UNIT, Outcome.skip("SomeIT#optional", "a").plus(Outcome.skip("SomeIT#other", "b")));
