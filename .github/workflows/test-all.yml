@@ -3,7 +3,8 @@ name: test all
 
 on:
   schedule:
-    - cron: "17 1 * * *"
+    # After 02:00 UTC, when the clusters that the tests install with the default settings take their daily backup.
+    - cron: "17 3 * * *"
   workflow_dispatch:
 
 permissions:

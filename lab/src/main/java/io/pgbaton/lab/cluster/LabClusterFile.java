@@ -104,9 +104,7 @@ public final class LabClusterFile {
                 CLUSTER,
                 lab.nodes(),
                 blockAfter,
-                lab.restartScript().section()
-                        + lab.repository().section("0 2 * * *")
-                        + pools(lab, secrets));
+                lab.restartScript().section() + lab.repository().section() + pools(lab, secrets));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.load.LoadClient;
+import io.pgbaton.lab.server.ArchiveRepository;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -135,7 +136,7 @@ final class BackupDemo {
         var time = due.atZone(ZoneOffset.UTC);
         String schedule = "%d %d * * *".formatted(time.getMinute(), time.getHour());
         Screen.say("pgbaton apply: scheduling a backup for " + due);
-        LabAdoption.reapply(lab, text -> text.replace("0 2 * * *", schedule));
+        LabAdoption.reapply(lab, text -> text.replace(ArchiveRepository.SCHEDULE, schedule));
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         var key = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
         Await.until(

@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 
 /**
  * A pgBackRest or WAL-G repository, as on a share that all hosts have mounted. Also provides its
@@ -15,6 +17,13 @@ import java.nio.file.Path;
  * this directory exists.
  */
 public record ArchiveRepository(RunFolder run) {
+
+    /**
+     * The schedule of a lab's backups: daily, beginning in about twelve hours. At a fixed time of
+     * day, a scheduled backup would interfere with whichever test or demo is running then.
+     */
+    public static final String SCHEDULE =
+            "0 %d * * *".formatted(LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour());
 
     /** The common name of the client certificate that the nodes' pgBackRest servers accept. */
     private static final String CLIENT = "pgbaton";
@@ -153,16 +162,14 @@ public record ArchiveRepository(RunFolder run) {
 
     /**
      * Returns the backup section of the cluster file, or an empty string if there is no repository.
-     *
-     * @param schedule the backup schedule, in crontab(5) format
      */
-    public String section(String schedule) {
+    public String section() {
         return there()
                 ? "  backup: { engine: %s, repository: %s, schedule: \"%s\", keep: 3 }\n"
                         .formatted(
                                 walG() ? "wal-g" : "pgbackrest",
                                 folder().resolve(walG() ? WAL_G : "pgbackrest.conf"),
-                                schedule)
+                                SCHEDULE)
                 : "";
     }
 

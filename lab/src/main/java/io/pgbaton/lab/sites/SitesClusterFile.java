@@ -50,7 +50,7 @@ record SitesClusterFile(Lab lab) {
                         Role.REPLICATION.user(),
                         new Secrets(lab.run()).passFile(),
                         Site.VANTAGE,
-                        lab.restartScript().section() + lab.repository().section("0 2 * * *"),
+                        lab.restartScript().section() + lab.repository().section(),
                         pool(Site.A) + pool(Site.B));
     }
 
