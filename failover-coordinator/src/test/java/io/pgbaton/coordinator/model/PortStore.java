@@ -56,7 +56,7 @@ record PortStore(Function<Call, Reply> port) implements Store {
 
     @Override
     public AutoCloseable watch(
-            String prefix, long from, Consumer<KeyChange> onChange, Runnable onReset) {
+            String prefix, long from, Consumer<List<KeyChange>> onChange, Runnable onReset) {
         return () -> {};
     }
 

@@ -109,7 +109,7 @@ class EtcdAccessIT {
                     store.watch(
                             Key.ROOT,
                             revision + 1,
-                            c -> heard.add(c.path()),
+                            changes -> changes.forEach(change -> heard.add(change.path())),
                             () -> heard.clear())) {
                 // When
                 lab.kill(HOST);

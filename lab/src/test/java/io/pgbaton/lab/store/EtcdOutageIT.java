@@ -47,7 +47,7 @@ class EtcdOutageIT {
                     store.watch(
                             Key.clusterPrefix(cluster),
                             1,
-                            change -> seen.add(change.modRevision()),
+                            changes -> changes.forEach(change -> seen.add(change.modRevision())),
                             // A restarted member that lags causes a reset, but no gap.
                             () -> {});
 

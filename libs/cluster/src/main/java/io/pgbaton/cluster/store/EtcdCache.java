@@ -5,6 +5,7 @@ import io.pgbaton.cluster.store.Store.RawEntry;
 import io.pgbaton.cluster.store.Store.Snapshot;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -48,7 +49,7 @@ public final class EtcdCache implements AutoCloseable {
     }
 
     /**
-     * A batch of changes that were detected together.
+     * A batch of changes that were detected together. It never has only a part of a transaction.
      *
      * @param revision the etcd revision up to which no change is missing
      * @param anew whether etcd has lost data; the batch then reports every key that etcd lacks as
@@ -297,7 +298,7 @@ public final class EtcdCache implements AutoCloseable {
             number = watches;
         }
         AutoCloseable opened =
-                store.watch(prefix, from, change -> changed(number, change), this::refresh);
+                store.watch(prefix, from, changes -> changed(number, changes), this::refresh);
         synchronized (this) {
             watch = opened;
             if (!closed) {
@@ -323,13 +324,23 @@ public final class EtcdCache implements AutoCloseable {
         }
     }
 
-    private void changed(int number, KeyChange change) {
+    /**
+     * Applies a whole transaction at once. A pool that saw a new topology without the journal that
+     * was opened with it would resume its clients too early.
+     */
+    private void changed(int number, List<KeyChange> transaction) {
         contact();
         synchronized (this) {
-            if (number != watches || !keys.apply(change)) {
+            List<KeyChange> applied = new ArrayList<>();
+            for (KeyChange change : transaction) {
+                if (number == watches && keys.apply(change)) {
+                    applied.add(change);
+                }
+            }
+            if (applied.isEmpty()) {
                 return;
             }
-            untold.add(new ChangeBatch(change.modRevision(), false, List.of(change)));
+            untold.add(new ChangeBatch(applied.getFirst().modRevision(), false, applied));
         }
         notifyListener();
     }

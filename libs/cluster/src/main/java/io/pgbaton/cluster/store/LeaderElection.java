@@ -158,12 +158,7 @@ public final class LeaderElection implements AutoCloseable {
         wake.drainPermits();
         Store.Snapshot now = store.list(key.path());
         if (watch == null) {
-            watch =
-                    store.watch(
-                            key.path(),
-                            now.revision() + 1,
-                            change -> wake.release(),
-                            wake::release);
+            watch = store.watch(key.path(), now.revision() + 1, _ -> wake.release(), wake::release);
         }
         if (now.entries().stream().anyMatch(entry -> entry.path().equals(key.path()))) {
             sleep(slowTimer);

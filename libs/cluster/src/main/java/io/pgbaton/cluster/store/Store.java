@@ -39,12 +39,12 @@ public interface Store extends AutoCloseable {
     OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes);
 
     /**
-     * Watches a prefix, starting after a snapshot. Events are delivered in order, one call at a
-     * time, on an internal thread that must not be blocked. A broken watch is resumed without a
-     * gap. If the history was compacted, {@code onReset} is called on the same thread and the
-     * caller must list the keys again; the watch itself continues. {@code onReset} is also called
-     * if etcd may have lost data. If the caller's new listing confirms the loss, it must close the
-     * watch and open a new one.
+     * Watches a prefix, starting after a snapshot. Each call of {@code onChange} has all changes of
+     * one transaction. The calls are made in order, one at a time, on an internal thread that must
+     * not be blocked. A broken watch is resumed without a gap. If the history was compacted, {@code
+     * onReset} is called on the same thread and the caller must list the keys again; the watch
+     * itself continues. {@code onReset} is also called if etcd may have lost data. If the caller's
+     * new listing confirms the loss, it must close the watch and open a new one.
      *
      * @param prefix the prefix of the keys to watch; it ends in {@code /}, or is the full path of
      *     one key
@@ -52,7 +52,7 @@ public interface Store extends AutoCloseable {
      *     one
      */
     AutoCloseable watch(
-            String prefix, long fromRevision, Consumer<KeyChange> onChange, Runnable onReset);
+            String prefix, long fromRevision, Consumer<List<KeyChange>> onChange, Runnable onReset);
 
     /**
      * Acquires a lease and renews it every {@code ttl / 6} until it is closed or lost.

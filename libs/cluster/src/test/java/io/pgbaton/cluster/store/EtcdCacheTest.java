@@ -47,6 +47,22 @@ class EtcdCacheTest {
         assertThat(replica.entryAt(A.path())).isEmpty();
     }
 
+    @Test
+    void shouldNeverShowAPartOfATransaction() {
+        // Given
+        List<Integer> changed = new ArrayList<>();
+        try (EtcdCache cache =
+                new EtcdCache(store, "/test/", batch -> changed.add(batch.changes().size()))) {
+            cache.read();
+
+            // When
+            store.commit(null, List.of(Change.create(A, "1"), Change.create(B, "1")));
+        }
+
+        // Then
+        assertThat(changed).containsExactly(2);
+    }
+
     /** A value from a listing must not be delivered after a newer value from the watch. */
     @Test
     void shouldDeliverEachKeyInOrderWhenListingsAndTheWatchRunConcurrently() throws Exception {

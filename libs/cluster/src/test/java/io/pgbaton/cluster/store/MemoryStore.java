@@ -164,7 +164,10 @@ public final class MemoryStore implements Store {
 
     @Override
     public AutoCloseable watch(
-            String prefix, long fromRevision, Consumer<KeyChange> onChange, Runnable onReset) {
+            String prefix,
+            long fromRevision,
+            Consumer<List<KeyChange>> onChange,
+            Runnable onReset) {
         Watcher watcher = new Watcher(prefix, onChange, onReset);
         watchers.add(watcher);
         return () -> watchers.remove(watcher);
@@ -219,11 +222,13 @@ public final class MemoryStore implements Store {
         }
         revision++;
         applied++;
+        List<KeyChange> transaction = new ArrayList<>();
         for (Change<?> change : changes) {
             Object value = change.value();
             String json = value == null ? null : Json.write(value);
-            set(change.key().path(), json, change.lease());
+            transaction.add(set(change.key().path(), json, change.lease()));
         }
+        notifyWatchers(transaction);
         return OptionalLong.of(revision);
     }
 
@@ -243,10 +248,10 @@ public final class MemoryStore implements Store {
 
     private void write(String path, @Nullable String json) {
         revision++;
-        set(path, json, 0);
+        notifyWatchers(List.of(set(path, json, 0)));
     }
 
-    private void set(String path, @Nullable String json, long lease) {
+    private KeyChange set(String path, @Nullable String json, long lease) {
         Entry old = entries.get(path);
         long created = old == null ? revision : old.raw.createRevision();
         if (json == null) {
@@ -254,17 +259,24 @@ public final class MemoryStore implements Store {
         } else {
             entries.put(path, new Entry(new RawEntry(path, json, created, revision), lease));
         }
-        KeyChange change = new KeyChange(path, json, json == null ? 0 : created, revision);
-        if (!mute) {
-            watchers.stream()
-                    .filter(watcher -> path.startsWith(watcher.prefix))
-                    .forEach(watcher -> watcher.onChange.accept(change));
+        return new KeyChange(path, json, json == null ? 0 : created, revision);
+    }
+
+    private void notifyWatchers(List<KeyChange> transaction) {
+        for (Watcher watcher : watchers) {
+            List<KeyChange> watched =
+                    transaction.stream()
+                            .filter(change -> change.path().startsWith(watcher.prefix))
+                            .toList();
+            if (!mute && !watched.isEmpty()) {
+                watcher.onChange.accept(watched);
+            }
         }
     }
 
     private record Entry(RawEntry raw, long lease) {}
 
-    private record Watcher(String prefix, Consumer<KeyChange> onChange, Runnable onReset) {}
+    private record Watcher(String prefix, Consumer<List<KeyChange>> onChange, Runnable onReset) {}
 
     /** A lease that stays valid until a test makes it expire. */
     final class MemoryLease implements Lease {

@@ -132,7 +132,10 @@ public final class EtcdStore implements Store {
 
     @Override
     public AutoCloseable watch(
-            String prefix, long fromRevision, Consumer<KeyChange> onChange, Runnable onReset) {
+            String prefix,
+            long fromRevision,
+            Consumer<List<KeyChange>> onChange,
+            Runnable onReset) {
         EtcdWatch watch = new EtcdWatch(members, prefix, fromRevision, onChange, onReset);
         watch.start();
         return watch;

@@ -4,9 +4,12 @@ import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.WatchResponse;
 import io.pgbaton.cluster.store.Store.KeyChange;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -27,7 +30,7 @@ final class EtcdWatch implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(EtcdWatch.class);
 
     private final String prefix;
-    private final Consumer<KeyChange> onChange;
+    private final Consumer<List<KeyChange>> onChange;
     private final Runnable onReset;
     private final List<MemberWatch> streams;
     private final int initialStreams;
@@ -41,7 +44,7 @@ final class EtcdWatch implements AutoCloseable {
             EtcdMembers members,
             String prefix,
             long fromRevision,
-            Consumer<KeyChange> onChange,
+            Consumer<List<KeyChange>> onChange,
             Runnable onReset) {
         this.prefix = prefix;
         this.next = fromRevision;
@@ -123,13 +126,17 @@ final class EtcdWatch implements AutoCloseable {
             onReset.run();
             return;
         }
-        long heard = next;
-        long last = heard - 1;
-        for (Event event : response.getEventsList()) {
-            long revision = event.getKv().getModRevision();
-            if (revision >= heard && !closed) {
-                last = revision;
-                tell(event);
+        long last = next - 1;
+        SortedMap<Long, List<KeyChange>> transactions =
+                response.getEventsList().stream()
+                        .map(EtcdWatch::change)
+                        .collect(
+                                Collectors.groupingBy(
+                                        KeyChange::modRevision, TreeMap::new, Collectors.toList()));
+        for (List<KeyChange> transaction : transactions.tailMap(next).values()) {
+            if (!closed) {
+                last = transaction.getFirst().modRevision();
+                tell(transaction);
             }
         }
         if (response.getEventsCount() == 0 && !response.getCreated() && !response.getCanceled()) {
@@ -138,18 +145,20 @@ final class EtcdWatch implements AutoCloseable {
         next = Math.max(next, last + 1);
     }
 
-    private void tell(Event event) {
+    private static KeyChange change(Event event) {
         boolean gone = event.getType() == Event.EventType.DELETE;
-        KeyChange change =
-                new KeyChange(
-                        event.getKv().getKey().toStringUtf8(),
-                        gone ? null : event.getKv().getValue().toStringUtf8(),
-                        event.getKv().getCreateRevision(),
-                        event.getKv().getModRevision());
+        return new KeyChange(
+                event.getKv().getKey().toStringUtf8(),
+                gone ? null : event.getKv().getValue().toStringUtf8(),
+                event.getKv().getCreateRevision(),
+                event.getKv().getModRevision());
+    }
+
+    private void tell(List<KeyChange> transaction) {
         try {
-            onChange.accept(change);
+            onChange.accept(transaction);
         } catch (RuntimeException e) {
-            LOG.errorf(e, "etcd watch handler failed key=%s", change.path());
+            LOG.errorf(e, "etcd watch handler failed key=%s", transaction.getFirst().path());
         }
     }
 }

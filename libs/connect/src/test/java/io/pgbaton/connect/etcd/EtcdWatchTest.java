@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class EtcdWatchTest {
 
-    private final List<KeyChange> seen = new CopyOnWriteArrayList<>();
+    private final List<List<KeyChange>> seen = new CopyOnWriteArrayList<>();
     private final AtomicInteger resets = new AtomicInteger();
     private final EtcdTimings timings = EtcdTimings.defaults();
     private final EtcdMembers members =
@@ -60,14 +60,14 @@ class EtcdWatchTest {
     }
 
     @Test
-    void shouldDeliverAllEventsOfARevision() {
+    void shouldDeliverAllEventsOfARevisionInOneCall() {
         // When
         receive(put("/p/a", 10), put("/p/b", 10), delete("/p/c", 10));
         receive(put("/p/a", 10), put("/p/b", 10), delete("/p/c", 10));
 
         // Then
-        await().untilAsserted(() -> assertThat(seen).hasSize(3));
-        assertThat(seen.getLast().json()).isNull();
+        await().untilAsserted(() -> assertThat(seen).hasSize(1));
+        assertThat(seen.getFirst()).extracting(KeyChange::json).containsExactly("{}", "{}", null);
     }
 
     @Test
@@ -144,7 +144,7 @@ class EtcdWatchTest {
     }
 
     private List<Long> revisions() {
-        return seen.stream().map(KeyChange::modRevision).toList();
+        return seen.stream().map(changes -> changes.getFirst().modRevision()).toList();
     }
 
     private void receive(Event... events) {

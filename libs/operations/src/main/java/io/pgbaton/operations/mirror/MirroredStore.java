@@ -61,7 +61,10 @@ record MirroredStore(EtcdMirror mirror, Store store, boolean queriesMembers) imp
 
     @Override
     public AutoCloseable watch(
-            String prefix, long fromRevision, Consumer<KeyChange> onChange, Runnable onReset) {
+            String prefix,
+            long fromRevision,
+            Consumer<List<KeyChange>> onChange,
+            Runnable onReset) {
         throw onlyRead();
     }
 
