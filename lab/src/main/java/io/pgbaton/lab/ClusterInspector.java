@@ -51,6 +51,18 @@ public final class ClusterInspector {
                 0);
     }
 
+    /** Returns whether a primary has archived its WAL, apart from the latest two segments. */
+    public boolean hasArchivedItsWal(PostgresServer primary) {
+        return integer(
+                        primary,
+                        """
+                        SELECT (last_archived_wal >= pg_walfile_name(pg_current_wal_lsn() - 2 * setting::bigint))::int
+                          FROM pg_stat_archiver, pg_settings WHERE name = 'wal_segment_size'
+                        """,
+                        0)
+                == 1;
+    }
+
     /** Returns whether a standby streams from a node through the named slot. */
     public boolean streamsThrough(PostgresServer node, String slot) {
         return integer(

@@ -16,6 +16,7 @@ import io.pgbaton.lab.host.ServerProcess;
 import io.pgbaton.lab.server.AgentScript;
 import io.pgbaton.lab.server.AotCache;
 import io.pgbaton.lab.server.ArchiveRepository;
+import io.pgbaton.lab.server.BusyProfile;
 import io.pgbaton.lab.server.Certificates;
 import io.pgbaton.lab.server.ClientAccess;
 import io.pgbaton.lab.server.CommandJvm;
@@ -41,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,9 @@ public final class Lab implements AutoCloseable {
             new ArchiveRepository(run).createForWalG();
         }
         Lab lab = new Lab(plan, run, ownNetwork, progress);
+        if (plan.has(LabPlan.Extra.BUSY)) {
+            new BusyProfile(run).enable(lab.checkout(), plan.postgres());
+        }
         lab.names().createPoolHosts();
         if (plan.has(LabPlan.Extra.NAMES)) {
             lab.names().assign(lab.hostsByAddress());
@@ -290,8 +295,12 @@ public final class Lab implements AutoCloseable {
      * Starts the stopped servers of a host on their existing data, and waits until they are ready.
      */
     public void start(String host) {
+        startStopped(host, _ -> true);
+    }
+
+    private void startStopped(String host, Predicate<Server> wanted) {
         for (Server server : hosts.on(host)) {
-            if (processes.pid(server.name(), host).isEmpty()) {
+            if (wanted.test(server) && processes.pid(server.name(), host).isEmpty()) {
                 starting.again(server);
             }
         }
@@ -317,12 +326,13 @@ public final class Lab implements AutoCloseable {
 
     /**
      * Starts a stopped node as its host would at boot, running {@code pgbaton node prepare} first,
-     * which may wait until the node's role is decided. Returns immediately; failures appear in the
-     * node's log.
+     * which may wait until the node's role is decided. Waits only for the host's other servers; a
+     * failure of the node appears in its log.
      */
     public void restart(String node) {
         hosts.group(node).create().thaw();
         Commands.start(restartScript().path().toString(), node(node).name());
+        startStopped(node, server -> !(server instanceof PostgresServer));
     }
 
     /** Rebuilds a stopped node as a standby of another from a new base backup, and starts it. */

@@ -131,6 +131,11 @@ public final class LabBuilder {
         return this;
     }
 
+    /** Gives the servers production settings, and archives WAL with pgBackRest. */
+    public LabBuilder busy() {
+        return with(LabPlan.Extra.BUSY).with(LabPlan.Extra.PGBACKREST).schedulers(1);
+    }
+
     /** Declares all servers by host name; {@link Lab#dns} controls the name servers. */
     public LabBuilder names() {
         return with(LabPlan.Extra.NAMES);

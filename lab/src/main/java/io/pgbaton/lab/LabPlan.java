@@ -1,6 +1,7 @@
 package io.pgbaton.lab;
 
 import io.pgbaton.lab.server.ServiceKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,6 +46,10 @@ public record LabPlan(
     public enum Extra {
         /** The nodes have no data checksums. */
         NO_CHECKSUMS,
+        /** The servers have {@linkplain io.pgbaton.lab.server.BusyProfile production settings}. */
+        BUSY,
+        /** The load of a {@link #BUSY} lab includes transactions of several seconds. */
+        LONG_TRANSACTIONS,
         /** Patroni manages the nodes. */
         PATRONI,
         /** pgpool-II runs in front of the nodes. */
@@ -116,6 +121,9 @@ public record LabPlan(
         require(
                 !extras.contains(Extra.S3) || extras.contains(Extra.PGBACKREST),
                 "the S3 server requires pgBackRest");
+        require(
+                !extras.contains(Extra.BUSY) || !extras.contains(Extra.PATRONI),
+                "the lab does not support production settings with Patroni");
         require(services.isEmpty() || etcd > 0, "the services need etcd");
         require(
                 roundTrip >= 0 && roundTrip <= LONGEST_ROUND_TRIP,
@@ -123,6 +131,15 @@ public record LabPlan(
         require(
                 roundTrip == 0 || !colocated,
                 "regions cannot be combined with colocated etcd, because each etcd member needs its own host");
+    }
+
+    /**
+     * Returns how long to wait for a failed node to be a standby again. A fenced primary is
+     * restarted only once a minute. In a busy lab, its crash recovery, rewind and replay also
+     * process gigabytes, on the same CPUs as the load.
+     */
+    public Duration rejoinTimeout() {
+        return Duration.ofMinutes(has(Extra.BUSY) ? 8 : 2);
     }
 
     /** Returns the names of the PostgreSQL nodes: pg1, pg2, and so on. */

@@ -7,6 +7,7 @@ import io.pgbaton.lab.host.Launch;
 import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
+import io.pgbaton.lab.server.BusyProfile;
 import io.pgbaton.lab.server.Endpoints;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.S3Server;
@@ -199,7 +200,9 @@ final class LabStart {
 
     private void launch(Server server) {
         Path log = run.log(server.name());
-        Launch launch = server.launch();
+        BusyProfile busy = new BusyProfile(run);
+        Launch usual = server.launch();
+        Launch launch = usual.with(busy.priority(usual.priority()));
         Process process =
                 spawn(
                         server.name(),
@@ -222,6 +225,7 @@ final class LabStart {
                 });
         processes
                 .pid(server.name(), server.host())
+                .filter(_ -> !busy.enabled())
                 .ifPresent(pid -> unranked.put(pid, launch.priority()));
     }
 

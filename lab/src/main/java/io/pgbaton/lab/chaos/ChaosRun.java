@@ -3,6 +3,7 @@ package io.pgbaton.lab.chaos;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.SmallDisk;
 import io.pgbaton.lab.chaos.RoundResult.Outcome;
 import io.pgbaton.lab.chaos.fault.FaultKind;
@@ -14,6 +15,7 @@ import io.pgbaton.lab.chaos.history.Violation.Kind;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
+import io.pgbaton.lab.drill.BusyLoad;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -65,12 +67,18 @@ public final class ChaosRun {
         int next = 0;
         while (next < plan.rounds().size() && !stopped) {
             try (Lab lab = labs.get()) {
-                if (plan.has(FaultKind.DISK_FULL)) {
+                if (plan.has(FaultKind.DISK_FULL)
+                        && Faults.obstacle(FaultKind.DISK_FULL, lab).isEmpty()) {
                     lab.nodes().forEach(node -> SmallDisk.under(lab, node.name()));
                 }
                 LabAdoption.adopt(lab, "0s");
+                if (lab.plan().has(LabPlan.Extra.BUSY)) {
+                    BusyLoad.prepare(lab);
+                }
                 lab.settle(CALM);
-                next = on(lab, next);
+                try (BusyLoad _ = BusyLoad.start(lab)) {
+                    next = on(lab, next);
+                }
             }
         }
         return report();

@@ -10,6 +10,7 @@ import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -22,18 +23,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks that the cluster is fully healthy, which is the starting state of every round. Inspects
  * the hosts, etcd and the nodes directly, without relying on pgbaton's reports.
  */
 final class ClusterHealth {
-    /**
-     * The timeout for recovery. It allows for a fenced primary being restarted only once a minute,
-     * the quorum rule growing in steps, and all servers sharing two cores.
-     */
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
-
     private static final Duration LOOK = Duration.ofMillis(100);
 
     private final Lab lab;
@@ -54,15 +50,29 @@ final class ClusterHealth {
         try {
             Await.until(
                     "the cluster to be healthy",
-                    PATIENCE,
+                    lab.plan().rejoinTimeout(),
                     LOOK,
                     () -> {
                         missing[0] = missing().orElse("nothing");
                         return missing[0].equals("nothing");
                     });
         } catch (LabFailure e) {
-            throw new LabFailure(e.what() + ": " + missing[0], e.advice(), e);
+            throw new LabFailure(e.what() + ": " + missing[0] + stoppedNodes(), e.advice(), e);
         }
+    }
+
+    /** Returns the end of each stopped node's log, which shows whether it needs a base backup. */
+    private String stoppedNodes() {
+        return lab.plan().nodeNames().stream()
+                .filter(node -> lab.pid(node).isEmpty())
+                .map(node -> "; %s is stopped: %s".formatted(node, endOfLog(node)))
+                .collect(Collectors.joining());
+    }
+
+    private String endOfLog(String node) {
+        return Commands.run("tail", "-n", "2", lab.run().log(node).toString())
+                .strip()
+                .replace('\n', ' ');
     }
 
     /** Returns the first unmet condition, or empty if the cluster is fully healthy. */

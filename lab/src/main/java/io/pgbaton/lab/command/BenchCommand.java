@@ -3,9 +3,9 @@ package io.pgbaton.lab.command;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.Labs;
+import io.pgbaton.lab.drill.BusyLoad;
 import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.FailoverDrill;
-import io.pgbaton.lab.drill.FullLoad;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.RunFolder;
@@ -14,6 +14,7 @@ import io.pgbaton.lab.server.DnsServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -80,10 +81,6 @@ public final class BenchCommand {
         Labs.requireNone();
         try (Lab lab = options.startTrained(0, bench.dnsDown() ? LabBuilder::names : _ -> {})) {
             lab.publish();
-            if (bench.pgbench()) {
-                Screen.say("changing to PostgreSQL's default WAL settings, loading pgbench's data");
-                FullLoad.prepare(lab);
-            }
             options.adopt(lab, "0s");
             bench.applySettings(lab);
             BenchSetup setup = bench.setup(lab, failure);
@@ -93,23 +90,21 @@ public final class BenchCommand {
             List<Pgbench.Result> loads = new ArrayList<>();
             for (int i = 1; i <= bench.runs(); i++) {
                 awaitCalm(lab);
-                DrillOutcome outcome;
-                if (bench.pgbench()) {
-                    try (Pgbench pgbench = FullLoad.start(lab)) {
-                        outcome = drill(lab, failure, bench.dnsDown());
-                        loads.add(pgbench.result());
+                try (BusyLoad load = BusyLoad.start(lab)) {
+                    outcomes.add(failAndRepair(lab, failure, bench.dnsDown()));
+                    if (setup.busy()) {
+                        loads.add(load.result());
                     }
-                } else {
-                    outcome = drill(lab, failure, bench.dnsDown());
                 }
-                outcomes.add(outcome);
-                Screen.show(BenchTable.line(i, outcome));
-                failure.repair(lab, outcome);
+                Screen.show(BenchTable.line(i, outcomes.getLast()));
+                if (outcomes.getLast().allStreaming().isEmpty()) {
+                    break;
+                }
             }
             BenchTable.summary(outcomes).forEach(Screen::show);
             BenchTable.pgbench(loads).forEach(Screen::show);
             bench.json().write(() -> BenchJson.write(lab.plan(), setup, outcomes, loads));
-            boolean good = outcomes.stream().allMatch(o -> o.good() && o.moved());
+            boolean good = outcomes.stream().allMatch(DrillOutcome::complete);
             if (!good) {
                 Screen.say(
                         "at least one run failed; logs: "
@@ -122,9 +117,27 @@ public final class BenchCommand {
     /** Runs one failover, as {@code bench failover} measures it. */
     static DrillOutcome failOverFromHealth(Lab lab) {
         awaitCalm(lab);
-        DrillOutcome outcome = drill(lab, BenchFailure.KILLED, false);
-        BenchFailure.KILLED.repair(lab, outcome);
-        return outcome;
+        return failAndRepair(lab, BenchFailure.KILLED, false);
+    }
+
+    private static DrillOutcome failAndRepair(Lab lab, BenchFailure failure, boolean dnsDown) {
+        AtomicLong injected = new AtomicLong();
+        DrillOutcome outcome =
+                drill(
+                        lab,
+                        (_, primary) -> {
+                            injected.set(System.nanoTime());
+                            failure.inject(lab, primary);
+                        },
+                        dnsDown);
+        failure.repair(lab, outcome.oldPrimary());
+        return outcome.sealedPrimary()
+                .filter(primary -> outcome.moved() && Health.awaitStreams(lab, lab.node(primary)))
+                .map(
+                        _ ->
+                                outcome.withAllStreaming(
+                                        Duration.ofNanos(System.nanoTime() - injected.get())))
+                .orElse(outcome);
     }
 
     private static void awaitCalm(Lab lab) {
@@ -132,9 +145,8 @@ public final class BenchCommand {
         lab.settle(CALM);
     }
 
-    private static DrillOutcome drill(Lab lab, BenchFailure failure, boolean dnsDown) {
-        try (FailoverDrill drill =
-                FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, failure::inject)) {
+    private static DrillOutcome drill(Lab lab, FailoverDrill.Trigger trigger, boolean dnsDown) {
+        try (FailoverDrill drill = FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, trigger)) {
             if (dnsDown) {
                 lab.dns().set(DnsServer.Mode.SILENT);
                 long expired = System.nanoTime() + DNS_CACHES.toNanos();

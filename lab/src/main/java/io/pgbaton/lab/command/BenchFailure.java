@@ -2,7 +2,6 @@ package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
-import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.LostRegion;
 import java.util.Locale;
 
@@ -44,21 +43,21 @@ enum BenchFailure {
         }
     }
 
-    /** Makes the old primary a standby again. After a switchover, pgbaton does that itself. */
-    void repair(Lab lab, DrillOutcome outcome) {
-        if (this == SWITCHOVER) {
-            return;
-        }
-        String old = outcome.oldPrimary();
-        lab.kill(old);
-        lab.thaw(old);
-        if (this == REGION_LOST) {
-            LostRegion.heal(lab, old);
-        } else {
-            lab.heal(old);
-        }
-        if (outcome.writable().size() == 1) {
-            lab.reclone(old, outcome.writable().getFirst());
+    /**
+     * Ends the failure. A killed host boots with {@code node prepare}, and pgbaton itself restarts
+     * an old primary that is still running.
+     */
+    void repair(Lab lab, String old) {
+        switch (this) {
+            case KILLED -> lab.restart(old);
+            case SILENT -> lab.heal(old);
+            case POWER_LOSS -> {
+                lab.heal(old);
+                lab.restart(old);
+            }
+            case FROZEN -> lab.thaw(old);
+            case REGION_LOST -> LostRegion.heal(lab, old);
+            case SWITCHOVER -> {}
         }
     }
 }

@@ -14,6 +14,7 @@ enum BenchFigures {
     SEAL("sealMs", outcome -> outcome.figures().seal()),
     POOLS("poolsMs", outcome -> outcome.figures().pools()),
     WRITE_GAP("writeGapMs", outcome -> Optional.of(millis(outcome.load().writeGap()))),
+    ALL_STREAMING("allStreamingMs", outcome -> outcome.allStreaming().map(BenchFigures::millis)),
     FAILED("failedStatements", outcome -> Optional.of((double) outcome.load().failedStatements())),
     LOST("lostWrites", outcome -> outcome.lost().map(Long::doubleValue));
 

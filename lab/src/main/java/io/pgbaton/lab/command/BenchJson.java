@@ -31,8 +31,9 @@ final class BenchJson {
         ObjectNode root = root(plan, setup.failure(), setup.services());
         root.put("dnsDown", setup.dnsDown());
         root.putObject("settings")
-                .put("pgbench", setup.pgbench())
-                .put("wal", setup.pgbench() ? "default" : "lab")
+                .put("pgbench", setup.busy())
+                .put("longTransactions", setup.longTransactions())
+                .put("wal", setup.busy() ? "default" : "lab")
                 .put("silenceMs", setup.silenceMillis())
                 .put("walReceiverTimeoutMs", setup.walReceiverTimeoutMillis());
         var runs = root.putArray("runs");

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
@@ -20,11 +21,6 @@ final class BenchOptions {
             defaultValue = "10",
             description = "Number of measurements (default: ${DEFAULT-VALUE}).")
     private int runs;
-
-    @Option(
-            names = "--pgbench",
-            description = "Also run pgbench at full speed, with PostgreSQL's default WAL settings.")
-    private boolean pgbench;
 
     @Option(
             names = "--dns-down",
@@ -75,10 +71,6 @@ final class BenchOptions {
         return runs;
     }
 
-    boolean pgbench() {
-        return pgbench;
-    }
-
     boolean dnsDown() {
         return dnsDown;
     }
@@ -101,7 +93,13 @@ final class BenchOptions {
 
     BenchSetup setup(Lab lab, BenchFailure failure) {
         return new BenchSetup(
-                failure, BenchSetup.services(lab), dnsDown, pgbench, silence, walReceiverTimeout);
+                failure,
+                BenchSetup.services(lab),
+                dnsDown,
+                lab.plan().has(LabPlan.Extra.BUSY),
+                lab.plan().has(LabPlan.Extra.LONG_TRANSACTIONS),
+                silence,
+                walReceiverTimeout);
     }
 
     /** Returns the {@code --json} option. */

@@ -2,7 +2,7 @@ package io.pgbaton.lab.command;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;
-import io.pgbaton.lab.load.Pgbench;
+import io.pgbaton.lab.drill.BusyLoad;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
  *
  * @param services {@code jvm}, {@code native}, or {@code mixed}
  * @param dnsDown whether servers were declared by host name, and DNS did not answer
- * @param pgbench whether pgbench ran, on nodes with PostgreSQL's default WAL settings
+ * @param busy whether pgbench ran, on nodes with production settings
+ * @param longTransactions whether further clients ran transactions of several seconds
  * @param silenceMillis the cluster's {@code failover.silence}
  * @param walReceiverTimeoutMillis the nodes' {@code wal_receiver_timeout}
  */
@@ -20,7 +21,8 @@ record BenchSetup(
         BenchFailure failure,
         String services,
         boolean dnsDown,
-        boolean pgbench,
+        boolean busy,
+        boolean longTransactions,
         long silenceMillis,
         long walReceiverTimeoutMillis) {
 
@@ -44,14 +46,15 @@ record BenchSetup(
                 "DNS:      " + (dnsDown ? "down, servers are declared by host name" : "not used"),
                 "services: " + services,
                 "load:     "
-                        + (pgbench
+                        + (busy
                                 ? "%s, and pgbench at full speed (%d clients, scale %d)"
-                                        .formatted(inserts, Pgbench.CLIENTS, Pgbench.SCALE)
-                                : inserts),
+                                        .formatted(inserts, BusyLoad.CLIENTS, BusyLoad.SCALE)
+                                : inserts)
+                        + (longTransactions ? ", with some transactions of 3 to 5 s" : ""),
                 "settings: failover.silence %d ms, wal_receiver_timeout %d ms, %s"
                         .formatted(
                                 silenceMillis,
                                 walReceiverTimeoutMillis,
-                                pgbench ? "default WAL settings" : "1 MB WAL segments"));
+                                busy ? "production profile" : "1 MB WAL segments"));
     }
 }

@@ -27,7 +27,7 @@ final class BenchTable {
 
     static String line(int run, DrillOutcome outcome) {
         return row(Integer.toString(run), figure -> figure.of(outcome))
-                + (outcome.good() && outcome.moved() ? "  ok" : "  FAILED");
+                + (outcome.complete() ? "  ok" : "  FAILED");
     }
 
     static List<String> summary(List<DrillOutcome> outcomes) {
@@ -43,12 +43,8 @@ final class BenchTable {
         List<String> lines = new ArrayList<>();
         for (Pgbench.Result load : loads) {
             lines.add(
-                    "pgbench in run %d: %d transactions per second, %d of %d clients aborted"
-                            .formatted(
-                                    lines.size() + 1,
-                                    load.tps(),
-                                    load.abortedClients(),
-                                    Pgbench.CLIENTS));
+                    "pgbench in run %d: %d transactions per second, %d clients aborted"
+                            .formatted(lines.size() + 1, load.tps(), load.abortedClients()));
         }
         return lines;
     }

@@ -130,7 +130,7 @@ public final class ChaosCommand implements Callable<Integer> {
         line.append(only.isEmpty() ? "" : " --only " + String.join(",", only));
         line.append(pairs == null ? "" : " --pairs " + pairs);
         line.append(options.nodes() == 3 ? "" : " --nodes " + options.nodes());
-        line.append(options.tls() ? " --tls" : "");
+        line.append(options.tls() ? " --tls" : "").append(options.busyOptions());
         line.append(
                 options.postgres() == PostgresPrograms.USUAL
                         ? ""

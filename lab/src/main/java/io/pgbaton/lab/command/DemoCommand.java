@@ -65,6 +65,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         options.requireServices();
+        options.requireSmall("demo");
         Labs.requireNone();
         boolean patroni = engine == ClusterSpec.Engine.PATRONI;
         if (Stream.of(patroni, backup, upgrade, sites, fromPatroni).filter(chosen -> chosen).count()

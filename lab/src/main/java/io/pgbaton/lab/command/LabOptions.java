@@ -5,6 +5,7 @@ import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
+import io.pgbaton.lab.drill.BusyLoad;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
@@ -40,6 +41,17 @@ final class LabOptions {
             converter = Milliseconds.class,
             description = "Simulate three regions with this round-trip time between them.")
     private int roundTrip;
+
+    @Option(
+            names = {"--busy", "--pgbench"},
+            description =
+                    "Use production settings, archive the WAL, and load pgbench's tables at scale 100. bench and chaos also run pgbench.")
+    private boolean busy;
+
+    @Option(
+            names = "--long-transactions",
+            description = "Like --busy, with three more clients whose transactions take 3 to 5 s.")
+    private boolean longTransactions;
 
     @Option(
             names = "--postgres",
@@ -81,6 +93,29 @@ final class LabOptions {
     /** Returns whether the default layout is used, without TLS. */
     boolean plain() {
         return whole() && !tls;
+    }
+
+    /** Returns whether the lab has production settings. */
+    boolean busy() {
+        return busy || longTransactions;
+    }
+
+    /** Returns the options that select the production profile, each with a leading space. */
+    String busyOptions() {
+        return (busy ? " --busy" : "") + (longTransactions ? " --long-transactions" : "");
+    }
+
+    /**
+     * Requires the small settings, for commands that cannot use the production profile.
+     *
+     * @throws LabFailure if {@code --busy} was given
+     */
+    void requireSmall(String command) {
+        if (busy()) {
+            throw new LabFailure(
+                    command + " does not support the production profile",
+                    "Omit" + busyOptions() + ".");
+        }
     }
 
     /** Returns whether {@code --tls} was given. */
@@ -147,13 +182,18 @@ final class LabOptions {
                     "--nodes " + nodes + ": this command needs 3 or 4 PostgreSQL nodes",
                     "Specify 3 or 4.");
         }
+        if (withoutServices) {
+            requireSmall("--no-services");
+        }
         long begin = System.nanoTime();
         Screen.say(
                 "starting %d PostgreSQL nodes, 3 etcd members%s, Kafka, PgBouncer%s; data on %s"
                         .formatted(
                                 nodes,
                                 colocated ? " (on the database hosts)" : "",
-                                withoutServices ? "" : ", " + (8 + gateways) + " services",
+                                withoutServices
+                                        ? ""
+                                        : ", " + (8 + gateways + (busy() ? 1 : 0)) + " services",
                                 RunFolder.fileSystem()));
         var builder =
                 Lab.builder()
@@ -167,6 +207,12 @@ final class LabOptions {
                         .progress(Screen::detail);
         if (tls) {
             builder.with(LabPlan.Extra.TLS);
+        }
+        if (busy()) {
+            builder.busy();
+        }
+        if (longTransactions) {
+            builder.with(LabPlan.Extra.LONG_TRANSACTIONS);
         }
         more.accept(builder);
         if (!withoutServices) {
@@ -193,7 +239,7 @@ final class LabOptions {
         Screen.say(
                 "this lab only records the JVMs' AOT caches (once per build); a second lab follows for the actual run");
         try (first) {
-            adopt(first, "0s");
+            LabAdoption.adopt(first, "0s");
             Health.await(first);
             SwitchoverOrder.give(first, first.primary().orElseThrow().name());
             SwitchoverOrder.awaitEnd(first);
@@ -206,7 +252,10 @@ final class LabOptions {
         return startTrained(gateways, _ -> {});
     }
 
-    /** Puts the cluster under pgbaton's management, unless {@code --no-services} was given. */
+    /**
+     * Puts the cluster under pgbaton's management, unless {@code --no-services} was given. A busy
+     * lab then gets its data.
+     */
     void adopt(Lab lab, String blockAfter) {
         if (!withoutServices) {
             long begin = System.nanoTime();
@@ -215,6 +264,10 @@ final class LabOptions {
             Screen.say(
                     "the cluster was adopted after %.1f s"
                             .formatted((System.nanoTime() - begin) / 1e9));
+        }
+        if (busy()) {
+            Screen.say("loading pgbench's tables, and archiving their WAL");
+            BusyLoad.prepare(lab);
         }
     }
 }

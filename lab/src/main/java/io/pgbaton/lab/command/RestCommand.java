@@ -49,6 +49,7 @@ final class RestCommand implements Callable<Integer> {
     public Integer call() {
         int wanted = clusters();
         options.requireWhole("bench rest");
+        options.requireSmall("bench rest");
         json.check();
         Labs.requireNone();
         try (Lab lab = options.startTrained(1, RestCommand::makeRealistic)) {

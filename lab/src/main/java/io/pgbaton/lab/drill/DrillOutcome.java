@@ -24,6 +24,8 @@ import java.util.Optional;
  *     did not
  * @param total the time from the failure until the last pool routed to the new primary, or empty if
  *     that never happened
+ * @param allStreaming the time from the failure until all other nodes streamed from the new
+ *     primary, or empty if that was not observed
  */
 public record DrillOutcome(
         String oldPrimary,
@@ -35,11 +37,33 @@ public record DrillOutcome(
         Optional<Long> lost,
         Figures figures,
         Map<String, Long> steps,
-        Optional<Duration> total) {
+        Optional<Duration> total,
+        Optional<Duration> allStreaming) {
 
     public DrillOutcome {
         writable = List.copyOf(writable);
         steps = Collections.unmodifiableMap(new LinkedHashMap<>(steps));
+    }
+
+    /** Returns a copy with the time after which all other nodes streamed again. */
+    public DrillOutcome withAllStreaming(Duration after) {
+        return new DrillOutcome(
+                oldPrimary,
+                writable,
+                sealedEpoch,
+                sealedPrimary,
+                sealed,
+                load,
+                lost,
+                figures,
+                steps,
+                total,
+                Optional.of(after));
+    }
+
+    /** Returns whether the primary has changed without a loss, and all other nodes follow it. */
+    public boolean complete() {
+        return good() && moved() && allStreaming.isPresent();
     }
 
     /** Returns whether the primary has changed. */

@@ -9,6 +9,7 @@ import io.pgbaton.events.RecoveryCompleted;
 import io.pgbaton.events.Topic;
 import io.pgbaton.lab.ClusterInspector;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.LabEvents;
@@ -191,7 +192,8 @@ public final class FailoverDrill implements AutoCloseable {
                             : Optional.empty(),
                     Figures.of(killed, after.map(t -> t.epoch().number()).orElse(epoch + 1), heard),
                     steps(epoch),
-                    total);
+                    total,
+                    Optional.empty());
         }
     }
 
@@ -229,14 +231,19 @@ public final class FailoverDrill implements AutoCloseable {
         try {
             String what = "a new epoch to be sealed and the pool to route to its primary";
             if (told) {
-                Await.until(what, PATIENCE, () -> Handover.told(heard, epoch));
+                Await.until(what, patience(), () -> Handover.told(heard, epoch));
             } else {
-                Await.until(what, PATIENCE, LOOK, () -> Handover.recorded(etcd, epoch));
+                Await.until(what, patience(), LOOK, () -> Handover.recorded(etcd, epoch));
             }
             return true;
         } catch (LabFailure e) {
             return false;
         }
+    }
+
+    /** In a busy lab, a switchover may first wait for checkpoints, and a failover for replay. */
+    private Duration patience() {
+        return lab.plan().has(LabPlan.Extra.BUSY) ? PATIENCE.multipliedBy(3) : PATIENCE;
     }
 
     /** Lets the clients make as many writes as they normally make in the given time. */

@@ -4,9 +4,11 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.ClusterInspector;
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +37,24 @@ public final class Health {
                                 .filter(topology -> whole(topology, standbys))
                                 .filter(topology -> real(lab, topology, standbys))
                                 .isPresent());
+    }
+
+    /**
+     * Waits until all other nodes stream from a primary. Returns false if they do not within the
+     * lab's {@linkplain LabPlan#rejoinTimeout limit}.
+     */
+    public static boolean awaitStreams(Lab lab, PostgresServer primary) {
+        ClusterInspector inspector = new ClusterInspector(lab.nodes());
+        try {
+            Await.until(
+                    "all standbys to stream",
+                    lab.plan().rejoinTimeout(),
+                    INTERVAL,
+                    () -> inspector.streamingFrom(primary) == lab.nodes().size() - 1);
+            return true;
+        } catch (LabFailure e) {
+            return false;
+        }
     }
 
     private static boolean real(Lab lab, Topology topology, int standbys) {

@@ -100,7 +100,7 @@ public record ArchiveRepository(RunFolder run) {
         write(
                 WAL_G,
                 "{ \"WALG_FILE_PREFIX\": \"%s\", \"WALG_PG_WAL_SIZE\": \"%s\" }%n"
-                        .formatted(files(), PostgresTemplate.SEGMENT_MEGABYTES));
+                        .formatted(files(), new BusyProfile(run).segmentMegabytes()));
         writeScript();
     }
 

@@ -31,6 +31,11 @@ public record PostgresPrograms(RunFolder run) {
         return Files.isExecutable(Path.of(FOLDER.formatted(version), "postgres"));
     }
 
+    /** Returns the directory of the default version's programs, with a trailing slash. */
+    public static String usualFolder() {
+        return FOLDER.formatted(USUAL);
+    }
+
     private int version() {
         try {
             return Files.exists(file())

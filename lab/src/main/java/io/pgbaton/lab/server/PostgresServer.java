@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -60,10 +61,7 @@ public record PostgresServer(
             return;
         }
         copyTemplate();
-        write("postgresql.conf", settings());
-        write(
-                "pg_hba.conf",
-                PostgresSettings.access(tls().demanded()) + new ArchiveRepository(run).access());
+        configure();
         if (upstream.isPresent()) {
             write("standby.signal", "");
             // Use the same file as pg_basebackup -R, so that ALTER SYSTEM replaces the setting.
@@ -96,7 +94,7 @@ public record PostgresServer(
      */
     public void reclone(PostgresServer from) {
         BaseBackup.take(this, from, data());
-        write("postgresql.conf", settings());
+        configure();
         Machine.giveToPostgres(data());
     }
 
@@ -106,8 +104,9 @@ public record PostgresServer(
             return Launch.asPostgres(List.of("patroni", patroniFile().toString()))
                     .with(Priority.DATABASE);
         }
-        return Launch.asPostgres(List.of(programs() + "postgres", "-D", data().toString()))
-                .with(small ? Priority.USUAL : Priority.DATABASE);
+        List<String> command = new ArrayList<>(List.of(programs() + "postgres"));
+        command.addAll(configuration().serverOptions());
+        return Launch.asPostgres(command).with(small ? Priority.USUAL : Priority.DATABASE);
     }
 
     /** Returns whether the server responds to a login. A rejected password also counts as ready. */
@@ -215,9 +214,22 @@ public record PostgresServer(
         return run.of(name).resolve("patroni.yml");
     }
 
+    private void configure() {
+        configuration()
+                .write(
+                        settings(),
+                        PostgresSettings.access(tls().demanded())
+                                + new ArchiveRepository(run).access());
+    }
+
+    private ConfigurationFiles configuration() {
+        return new ConfigurationFiles(data(), new BusyProfile(run).enabled());
+    }
+
     private String settings() {
         return PostgresSettings.configuration(name, address, sockets())
                 + (small ? PostgresSettings.SMALL : "")
+                + new BusyProfile(run).settings()
                 + tls().node(name)
                 + new ArchiveRepository(run).settings("");
     }
@@ -228,7 +240,7 @@ public record PostgresServer(
     }
 
     private void copyTemplate() {
-        new PostgresTemplate(programs()).copyTo(data());
+        new PostgresTemplate(programs(), new BusyProfile(run).segmentMegabytes()).copyTo(data());
         new DataChecksums(run).applyTo(data());
     }
 

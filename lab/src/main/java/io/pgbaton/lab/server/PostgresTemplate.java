@@ -23,14 +23,9 @@ import java.util.List;
  * others stream from it.
  *
  * @param programs the directory of that version's programs, with a trailing slash
+ * @param segmentMegabytes the size of a WAL segment
  */
-record PostgresTemplate(String programs) {
-
-    /**
-     * The WAL segment size. A promotion copies the current segment, and each standby creates a new
-     * one. With the default 16 MB and all nodes on one disk, that would dominate the failover time.
-     */
-    static final int SEGMENT_MEGABYTES = 1;
+record PostgresTemplate(String programs, int segmentMegabytes) {
 
     /**
      * Server options for building the template. WAL recycling is off, because this setup load
@@ -55,7 +50,7 @@ record PostgresTemplate(String programs) {
 
     private Path ready() {
         String version = Commands.run(programs + "postgres", "--version").strip();
-        String recipe = version + SEGMENT_MEGABYTES + FIRST_USER_OID + OPTIONS + ROLES;
+        String recipe = version + segmentMegabytes + FIRST_USER_OID + OPTIONS + ROLES;
         String key = Integer.toHexString(recipe.hashCode());
         Path template = RunFolder.DATA.resolve("postgres-" + key);
         synchronized (PostgresTemplate.class) {
@@ -80,7 +75,7 @@ record PostgresTemplate(String programs) {
                     "--encoding=UTF8",
                     "--locale=C.UTF-8",
                     "--data-checksums",
-                    "--wal-segsize=" + SEGMENT_MEGABYTES,
+                    "--wal-segsize=" + segmentMegabytes,
                     "--auth-local=peer",
                     "--auth-host=scram-sha-256",
                     "--no-sync");

@@ -74,12 +74,8 @@ public record RestartScript(
             fi
             if runs; then
                 said=$(kill -INT "$pid" 2>&1) || ! runs || fail "cannot stop process $pid: $said"
-                looks=0
-                while runs; do
-                    looks=$((looks + 1))
-                    [ "$looks" -lt 900 ] || fail "process $pid did not end within 45 s of SIGINT"
-                    sleep 0.05
-                done
+                # The shutdown checkpoint and the archiver can take minutes, and the shipped unit waits too.
+                while runs; do sleep 0.05; done
             fi
             data=%3$s/$node/data
             as_postgres="env HOME=/var/lib/postgresql %11$s"
@@ -118,7 +114,10 @@ public record RestartScript(
                         .formatted(
                                 ServerProcess.SUPERVISE.replace("'", "'\\''"),
                                 String.join(" ", processes.places("$node", "$host")),
-                                Priority.DATABASE.script().replace("'", "'\\''"));
+                                new BusyProfile(run)
+                                        .priority(Priority.DATABASE)
+                                        .script()
+                                        .replace("'", "'\\''"));
         RunFolder.writeAtomically(
                 path(),
                 TEXT.formatted(

@@ -25,7 +25,7 @@ class BenchResultsTest {
     private static final LabPlan PLAN =
             new LabPlan(3, 17, 3, false, true, true, Set.of(), List.of(), 0, false, Map.of());
     private static final BenchSetup SETUP =
-            new BenchSetup(BenchFailure.POWER_LOSS, "native", true, true, 1000, 3000);
+            new BenchSetup(BenchFailure.POWER_LOSS, "native", true, true, false, 1000, 3000);
     private static final DrillOutcome WELL = outcome(Optional.of(0L), "pg2");
     private static final DrillOutcome SPLIT = outcome(Optional.empty(), "pg1", "pg2");
     private static final DrillOutcome NOBODY = outcome(Optional.empty());
@@ -69,6 +69,17 @@ class BenchResultsTest {
     }
 
     @Test
+    void shouldFailARunAfterWhichAStandbyDidNotStreamAgain() {
+        // When
+        String incomplete = BenchTable.line(1, WELL);
+        String complete = BenchTable.line(1, WELL.withAllStreaming(Duration.ofSeconds(17)));
+
+        // Then
+        assertThat(incomplete).endsWith("FAILED");
+        assertThat(complete).contains(" 17000 ").endsWith("ok");
+    }
+
+    @Test
     void shouldPrintADashIfLossesWereNotCounted() {
         // When
         String line = BenchTable.line(1, SPLIT);
@@ -93,6 +104,7 @@ class BenchResultsTest {
                         Optional.empty(),
                         Optional.empty()),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 }

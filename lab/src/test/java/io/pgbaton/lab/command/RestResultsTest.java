@@ -95,6 +95,7 @@ class RestResultsTest {
                                 Optional.empty(),
                                 Optional.empty()),
                         Map.of(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 }

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.chaos.fault;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.server.ServiceKind;
 import java.util.Optional;
 
@@ -13,6 +14,9 @@ public final class Faults {
      * can.
      */
     public static Optional<String> obstacle(FaultKind kind, Lab lab) {
+        if (kind == FaultKind.DISK_FULL && lab.plan().has(LabPlan.Extra.BUSY)) {
+            return Optional.of("a busy lab's nodes do not fit on the small disks that are filled");
+        }
         return kind == FaultKind.CLOCK_STEP && lab.runsNative(ServiceKind.FAILOVER_COORDINATOR)
                 ? Optional.of(
                         "the coordinators are native executables, and only a JVM's clock can be set")
