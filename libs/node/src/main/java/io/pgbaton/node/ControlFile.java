@@ -75,6 +75,11 @@ record ControlFile(
         return new ControlFile(system, state, next, timeline, checkpointTimeline, applied);
     }
 
+    /** Returns whether the server was shut down cleanly, as a primary or as a standby. */
+    boolean isShutDown() {
+        return state.startsWith("shut down");
+    }
+
     /**
      * Returns whether a standby was shut down cleanly before its first restartpoint on the timeline
      * that it had reached. After an unclean shutdown, crash recovery ends with a checkpoint on that

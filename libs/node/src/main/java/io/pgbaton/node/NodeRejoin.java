@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Makes a node a standby of the current primary, by rewinding or cloning its data. */
 final class NodeRejoin {
 
+    /** How often a rewind that changed nothing is repeated while the primary is reachable. */
+    private static final int REWIND_RETRIES = 2;
+
     private final PreparationContext context;
     private final Store store;
     private final DataDirectory directory;
@@ -34,6 +37,7 @@ final class NodeRejoin {
     private final PostgresTools binaries;
     private final StandbyLimits limits;
     private Rejoin.@Nullable Lost lost;
+    private int rewindRetries;
 
     /**
      * @param tell receives progress messages
@@ -104,7 +108,8 @@ final class NodeRejoin {
     /**
      * Rewinds the node's data, or replaces it with a base backup if that is necessary and allowed.
      *
-     * @return false if the primary is unreachable, or the node has to follow another epoch by now
+     * @return false if the primary is unreachable, the rewind is to be repeated, or the node has to
+     *     follow another epoch by now
      */
     private boolean rewindOrReclone(Preparation.BecomeStandby follow, PreparationPlan plan) {
         ClusterSpec spec = plan.spec();
@@ -131,8 +136,14 @@ final class NodeRejoin {
                         ? Optional.empty()
                         : site.saveDivergedCopy(left, lost, options.discard());
         Rejoin.How how;
-        switch (old.rewindOrReclone(follow, spec, options.mayReclone(spec))) {
+        switch (old.rewindOrReclone(
+                follow, spec, options.mayReclone(spec), rewindRetries < REWIND_RETRIES)) {
             case OldPrimaryData.Replaced replaced -> how = replaced.how();
+            case OldPrimaryData.Retry _ -> {
+                rewindRetries++;
+                tell.accept("repeats the rewind, which failed before it changed any data");
+                return false;
+            }
             case OldPrimaryData.Waiting waiting -> {
                 tell.accept(waiting.reason());
                 return false;

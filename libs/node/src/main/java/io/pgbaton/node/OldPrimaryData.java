@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -30,6 +31,9 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
 
     /** The data was not replaced, for a reason that is phrased to follow the node's name. */
     record Waiting(String reason) implements Result {}
+
+    /** The rewind failed before it changed the data, and is to be tried again. */
+    record Retry() implements Result {}
 
     /**
      * Counts the WAL and commits that only this node has.
@@ -54,8 +58,13 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
      * base backup.
      *
      * @param mayReclone whether a base backup may replace the data without an operator's approval
+     * @param mayRetry whether a rewind that fails before it changes the data is tried again
      */
-    Result rewindOrReclone(Preparation.BecomeStandby follow, ClusterSpec spec, boolean mayReclone) {
+    Result rewindOrReclone(
+            Preparation.BecomeStandby follow,
+            ClusterSpec spec,
+            boolean mayReclone,
+            boolean mayRetry) {
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         if (!binaries.acceptsReplicationRole(source, spec)) {
             return new Waiting(NodeRejoin.noAnswer(source.name()));
@@ -66,31 +75,40 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
                         && Files.exists(work.resolve("PG_VERSION"))
                         && !Files.exists(rewindFlagFile())
                         && timelines.targetIsRewindable();
+        boolean unchanged = false;
         if (rewindable) {
             if (!timelines.prepareSource(source, spec)) {
                 return new Waiting(
                         "is waiting for a checkpoint on %s, which pg_rewind needs on PostgreSQL 15; run CHECKPOINT there, or grant pg_checkpoint to %s"
                                 .formatted(source.name(), spec.credentials().replication().user()));
             }
-            mark();
-            if (rewind(source, spec)) {
-                unmark();
+            Rewind.Outcome outcome = rewind(source, spec);
+            if (outcome == Rewind.Outcome.REWOUND) {
                 return new Replaced(Rejoin.How.REWOUND);
             }
+            unchanged = outcome == Rewind.Outcome.UNCHANGED;
         }
         if (!binaries.acceptsReplicationRole(source, spec)) {
             return new Waiting(NodeRejoin.noAnswer(source.name()));
+        }
+        if (unchanged && mayRetry) {
+            return new Retry();
         }
         if (!mayReclone && hasFiles()) {
             throw new PreparationException(
                     node
                             + " cannot be rewound from "
                             + source.name()
-                            + ", and must not start with its current data; to replace the data with a base backup,"
+                            + ", and must not start with its current data; "
+                            + (unchanged
+                                    ? "the data is unchanged, so correct the error above and run the command again; or, "
+                                    : "")
+                            + "to replace the data with a base backup,"
                             + " run the command again with --reclone");
         }
         volumes.requireOnlyWalFiles();
         DataRelocation.requireNoMountPointIn(work);
+        mark();
         DataFiles.deleteRecursively(work);
         binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
         if (!binaries.baseBackup(work, volumes, source, spec)) {
@@ -115,24 +133,27 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         }
     }
 
-    private boolean rewind(ClusterSpec.Node source, ClusterSpec spec) {
-        Optional<Path> lent = SeparateConfiguration.writeTemporaryConfig(work, binaries);
+    private Rewind.Outcome rewind(ClusterSpec.Node source, ClusterSpec spec) {
+        Rewind rewind = new Rewind(work, binaries);
         List<SavedSlot> slots = SavedSlot.of(work);
-        try {
-            boolean rewound = binaries.rewind(work, source, spec);
-            if (rewound) {
-                slots.forEach(SavedSlot::restore);
-            }
-            return rewound;
-        } finally {
-            lent.ifPresent(DataFiles::deleteRecursively);
+        if (!rewind.completeCrashRecovery()) {
+            return Rewind.Outcome.UNCHANGED;
         }
+        mark();
+        Rewind.Outcome outcome = rewind.run(source, spec);
+        if (outcome == Rewind.Outcome.REWOUND) {
+            slots.forEach(SavedSlot::restore);
+        }
+        if (outcome != Rewind.Outcome.DAMAGED) {
+            unmark();
+        }
+        return outcome;
     }
 
     /**
-     * Returns the path of a flag file that exists from the start of a rewind until it succeeds. An
-     * interrupted rewind leaves a mix of both nodes' data, which must not be rewound again
-     * (PostgreSQL manual, pg_rewind).
+     * Returns the path of a flag file that exists while the data may be incomplete. An interrupted
+     * rewind leaves a mix of both nodes' data, which must not be rewound again (PostgreSQL manual,
+     * pg_rewind). The same applies to an interrupted deletion or base backup.
      */
     private Path rewindFlagFile() {
         return work.resolveSibling(work.getFileName() + "-rewinding");
@@ -140,7 +161,8 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
 
     private void mark() {
         try {
-            Files.createFile(rewindFlagFile());
+            DataFiles.writeAndSync(rewindFlagFile(), new byte[0]);
+            DataFiles.sync(Objects.requireNonNull(rewindFlagFile().toAbsolutePath().getParent()));
         } catch (IOException e) {
             throw new PreparationException(
                     "cannot write " + rewindFlagFile() + ": " + e.getMessage(), e);

@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,8 +37,8 @@ final class PostgresTools {
             " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3 tcp_user_timeout=60000";
 
     /**
-     * Matches pg_basebackup's progress line in any locale: {@code 123/456 kB (26%), 0/1
-     * tablespace}.
+     * Matches the progress lines of pg_basebackup and pg_rewind in any locale: {@code 123/456 kB
+     * (26%), 0/1 tablespace}.
      */
     private static final Pattern COPIED = Pattern.compile("\\s*\\d+/\\d+ .*\\((\\d+)%\\).*");
 
@@ -51,21 +53,6 @@ final class PostgresTools {
      */
     PostgresTools(@Nullable Path folder) {
         this.folder = folder;
-    }
-
-    /**
-     * Runs {@code pg_rewind} to remove the WAL that diverges from the source's, and returns whether
-     * it succeeded. After an unclean shutdown, {@code pg_rewind} first runs crash recovery in
-     * single-user mode.
-     */
-    boolean rewind(Path work, ClusterSpec.Node source, ClusterSpec spec) {
-        return run(
-                List.of(
-                        program("pg_rewind"),
-                        "--target-pgdata=" + work,
-                        "--source-server="
-                                + connection(spec, source)
-                                + " dbname=postgres application_name=pgbaton-rewind"));
     }
 
     /**
@@ -216,24 +203,45 @@ final class PostgresTools {
         }
     }
 
-    /**
-     * Forwards pg_basebackup's output, except for the progress lines, which update {@link
-     * #backupPercent()}.
-     */
     private void forwardOutput(Process process) {
         try (BufferedReader lines = process.inputReader()) {
-            lines.lines()
-                    .forEach(
-                            line -> {
-                                Matcher far = COPIED.matcher(line);
-                                if (far.matches()) {
-                                    copied = Integer.valueOf(far.group(1));
-                                } else {
-                                    System.out.println(line);
-                                }
-                            });
+            lines.lines().forEach(this::forward);
         } catch (IOException | UncheckedIOException e) {
             // The process was terminated.
+        }
+    }
+
+    /** Prints a line of output, unless it is a progress line for {@link #backupPercent()}. */
+    private void forward(String line) {
+        Matcher progress = COPIED.matcher(line);
+        if (progress.matches()) {
+            copied = Integer.valueOf(progress.group(1));
+        } else {
+            System.out.println(line);
+        }
+    }
+
+    /**
+     * Runs a program in the C locale, and returns whether it succeeded.
+     *
+     * @param reader has received every line of the output when this method returns
+     */
+    boolean runWithProgress(
+            List<String> words, Map<String, String> environment, Consumer<String> reader) {
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        builder.environment().put("LC_ALL", "C");
+        try {
+            Process process = builder.start();
+            process.getOutputStream().close();
+            try (BufferedReader lines = process.inputReader()) {
+                lines.lines().forEach(reader.andThen(this::forward));
+            }
+            return ended(process);
+        } catch (IOException e) {
+            throw cannotRun(words, e);
+        } finally {
+            copied = null;
         }
     }
 
@@ -310,7 +318,8 @@ final class PostgresTools {
                 .map(ControlFile::parse);
     }
 
-    private static String connection(ClusterSpec spec, ClusterSpec.Node source) {
+    /** Returns the connection string with which the replication role reaches a node. */
+    static String connection(ClusterSpec spec, ClusterSpec.Node source) {
         return connectionWithoutTimeouts(spec, source) + TIMEOUTS;
     }
 
@@ -338,7 +347,8 @@ final class PostgresTools {
         return folder == null ? name : folder.resolve(name).toString();
     }
 
-    private static boolean run(List<String> words) {
+    /** Runs a program with this process's standard output, and returns whether it succeeded. */
+    static boolean run(List<String> words) {
         return run(words, ProcessBuilder.Redirect.INHERIT);
     }
 

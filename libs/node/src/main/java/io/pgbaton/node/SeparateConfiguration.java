@@ -3,15 +3,14 @@ package io.pgbaton.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * Handles a {@code postgresql.conf} outside the data directory, as on Debian. {@code pg_rewind}
- * starts a killed server once to complete crash recovery, and expects the file in the data
- * directory.
- */
+/** Finds a {@code postgresql.conf} outside the data directory, as on Debian. */
 final class SeparateConfiguration {
 
     private static final Pattern PLACE = Pattern.compile("\"(?:--)?config[_-]file=([^\"]+)\"");
@@ -19,34 +18,24 @@ final class SeparateConfiguration {
     private SeparateConfiguration() {}
 
     /**
-     * Writes a temporary {@code postgresql.conf} for that crash recovery, if the data directory has
-     * none. The file preloads the libraries that may have written WAL records, and allows twice the
-     * largest WAL segment size.
-     *
-     * @return the file, which the caller deletes after the rewind; empty if none is needed
+     * Returns the options that run a server with its own configuration on a data directory that was
+     * moved. If the configuration cannot be found, the server gets PostgreSQL's defaults, and room
+     * for two WAL segments of the largest size.
      */
-    static Optional<Path> writeTemporaryConfig(Path data, PostgresTools binaries) {
-        Path file = data.resolve("postgresql.conf");
-        if (Files.exists(file)) {
-            return Optional.empty();
-        }
-        try {
-            String libraries =
-                    lastConfigFile(data)
-                            .map(place -> binaries.setting("shared_preload_libraries", data, place))
-                            .orElse("");
-            Files.writeString(
-                    file,
-                    """
-                    shared_preload_libraries = '%s'
-                    min_wal_size = 2GB
-                    max_wal_size = 4GB
-                    """
-                            .formatted(libraries.replace("'", "''")));
-            return Optional.of(file);
-        } catch (IOException e) {
-            throw new PreparationException("cannot write " + file + ": " + e, e);
-        }
+    static List<String> optionsForMovedData(Path data) {
+        List<String> options = new ArrayList<>(List.of("-D", data.toString()));
+        options.add("--data_directory=" + data);
+        options.addAll(
+                Stream.of(file(data), data.resolve("postgresql.conf"))
+                        .filter(Files::isReadable)
+                        .findFirst()
+                        .map(file -> List.of("--config_file=" + file))
+                        .orElse(
+                                List.of(
+                                        "--config_file=/dev/null",
+                                        "--min_wal_size=2GB",
+                                        "--max_wal_size=4GB")));
+        return options;
     }
 
     /**

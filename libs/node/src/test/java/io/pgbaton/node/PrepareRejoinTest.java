@@ -45,8 +45,14 @@ class PrepareRejoinTest {
     private static final String REWIND =
             """
             echo rewind >>calls
-            cd "${1#*=}" && cp postgresql.conf "$OLDPWD/seen.conf" && rm -rf pg_replslot && mkdir -p base && echo primary >base/table
+            cd "${1#*=}" && rm -rf pg_replslot && mkdir -p base && echo primary >base/table
             """;
+
+    private static final String DAMAGING_REWIND =
+            "echo rewind >>calls; echo 'pg_rewind: need to copy 9 MB' >&2; exit 1";
+
+    /** Records the options of a crash recovery, and knows no setting. */
+    private static final String POSTGRES = "[ \"$1\" = --single ] && echo \"$*\" >>recoveries";
 
     private static final String BACKUP =
             """
@@ -79,7 +85,7 @@ class PrepareRejoinTest {
         programs.define("psql", PSQL);
         programs.define("pg_rewind", REWIND);
         programs.define("pg_basebackup", BACKUP);
-        programs.define("postgres", "exit 1");
+        programs.define("postgres", POSTGRES);
         programs.define("pg_controldata", "cat \"${1#*=}/global/pg_control\"");
     }
 
@@ -107,9 +113,9 @@ class PrepareRejoinTest {
     }
 
     @Test
-    void shouldKeepTheDataAndNotRewindAgainAfterAFailedRewind() throws IOException {
+    void shouldKeepTheDataAndNotRewindAgainAfterARewindThatWrote() throws IOException {
         // Given
-        programs.define("pg_rewind", "echo rewind >>calls; exit 1");
+        programs.define("pg_rewind", DAMAGING_REWIND);
         assertThat(prepare(false)).isEqualTo(1);
         assertThat(host.messages()).contains("amount unknown", "again with --reclone");
         assertThat(folder.resolve("data.pgbaton-work/base/table")).hasContent("own");
@@ -120,6 +126,67 @@ class PrepareRejoinTest {
 
         // Then
         assertRejoined(exit, Rejoin.How.RECLONED, "rewind", "slot", "backup");
+    }
+
+    @Test
+    void shouldRepeatARewindThatWroteNothingInsteadOfRecloning() throws IOException {
+        // Given
+        host.whileWaiting = () -> programs.define("pg_rewind", REWIND);
+        programs.define("pg_rewind", "echo rewind >>calls; exit 1");
+
+        // When
+        int exit = prepare(true);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND, "rewind", "rewind");
+    }
+
+    @Test
+    void shouldRewindInALaterRunIfNoAttemptWroteAnything() throws IOException {
+        // Given
+        host.whileWaiting = () -> {};
+        programs.define("pg_rewind", "echo rewind >>calls; exit 1");
+        assertThat(prepare(false)).isEqualTo(1);
+        assertThat(host.messages()).contains("the data is unchanged", "again with --reclone");
+        programs.define("pg_rewind", REWIND);
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND, "rewind", "rewind", "rewind", "rewind");
+    }
+
+    @Test
+    void shouldRecloneIfCrashRecoveryKeepsFailing() throws IOException {
+        // Given
+        host.whileWaiting = () -> {};
+        write("data/global/pg_control", control("Database cluster state: in production"));
+        programs.define("postgres", "exit 1");
+        programs.define("pg_basebackup", BACKUP + "mkdir global && touch global/pg_control");
+
+        // When
+        int exit = prepare(true);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.RECLONED, "slot", "backup");
+    }
+
+    @Test
+    void shouldNotRewindTheRemainsOfAFailedBaseBackup() throws IOException {
+        // Given
+        host.whileWaiting = () -> {};
+        programs.define("pg_rewind", "exit 1");
+        programs.define("pg_basebackup", BACKUP + "exit 1");
+        assertThat(prepare(true)).isEqualTo(1);
+        programs.define("pg_rewind", REWIND);
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertThat(exit).isEqualTo(1);
+        assertThat(calls()).doesNotContain("rewind");
     }
 
     @Test
@@ -175,7 +242,7 @@ class PrepareRejoinTest {
     @Test
     void shouldNeedNoSecondApprovalAfterAFailedBaseBackup() throws IOException {
         // Given
-        programs.define("pg_rewind", "exit 1");
+        programs.define("pg_rewind", "echo need to copy; exit 1");
         programs.define("pg_basebackup", "exit 1");
         assertThat(prepare(true)).isEqualTo(1);
         assertThat(host.messages()).contains("the base backup of pg2 failed");
@@ -193,7 +260,7 @@ class PrepareRejoinTest {
         // Given
         write("wal/notes.txt", "");
         Files.createSymbolicLink(data.resolve("pg_wal"), folder.resolve("wal"));
-        programs.define("pg_rewind", "exit 1");
+        programs.define("pg_rewind", DAMAGING_REWIND);
 
         // When
         prepare(true);
@@ -221,23 +288,51 @@ class PrepareRejoinTest {
     }
 
     @Test
-    void shouldLendAConfigurationFileToTheRewindIfItIsElsewhere() throws IOException {
+    void shouldRecoverFromACrashWithTheNodesConfigurationAndKeepTheWal() throws IOException {
         // Given
-        Files.delete(data.resolve("postgresql.conf"));
-        write("data/postmaster.opts", "postgres \"-c\" \"config_file=/etc/pg/main.conf\"");
-        programs.define(
-                "postgres",
-                "case \"$*\" in *preload*config_file=/etc/pg/main.conf) echo citus ;; *) exit 1 ;; esac");
+        Path settings = Files.move(data.resolve("postgresql.conf"), folder.resolve("main.conf"));
+        write("data/postmaster.opts", "postgres \"-c\" \"config_file=" + settings + "\"");
+        write("data/global/pg_control", control("Database cluster state: in production"));
 
         // When
         int exit = prepare(false);
 
         // Then
         assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
-        assertThat(folder.resolve("bin/seen.conf"))
+        assertThat(folder.resolve("bin/recoveries"))
                 .content()
-                .contains("shared_preload_libraries = 'citus'");
-        assertThat(data.resolve("postgresql.conf")).doesNotExist();
+                .contains(
+                        "config_file=" + settings,
+                        "data_directory=" + data + ".pgbaton-work",
+                        "wal_keep_size=1TB");
+        assertThat(data).isDirectoryNotContaining("glob:**/{postgresql,pgsql_tmp*}.conf");
+    }
+
+    @Test
+    void shouldRecoverFromACrashWithoutAConfigurationFile() throws IOException {
+        // Given
+        Files.delete(data.resolve("postgresql.conf"));
+        write("data/global/pg_control", control("Database cluster state: shutting down"));
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
+        assertThat(folder.resolve("bin/recoveries")).content().contains("config_file=/dev/null");
+    }
+
+    @Test
+    void shouldNotStartAServerThatWasShutDownCleanly() throws IOException {
+        // Given
+        write("data/global/pg_control", control("Database cluster state: shut down"));
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
+        assertThat(folder.resolve("bin/recoveries")).doesNotExist();
     }
 
     @Test

@@ -282,10 +282,10 @@ final class SettingsFitness {
 
     /**
      * Checks that the node keeps WAL for its rejoin as an old primary, because pg_rewind reads its
-     * WAL from before the failover.
+     * WAL from before the failover. {@code node prepare} fetches that WAL from the new primary.
      */
     private void checkWalKeepSize() {
-        if (settings.bytes("wal_keep_size") == 0) {
+        if (keeper != ManagedBy.PGBATON && settings.bytes("wal_keep_size") == 0) {
             tell(
                     "wal_keep_size",
                     "wal_keep_size is 0: as an old primary it could not be rewound, and would have to be"

@@ -70,17 +70,12 @@ class SettingsFitnessTest {
     }
 
     @Test
-    void shouldReportAPrimaryThatCouldNotBeRewoundOnceItIsReplaced() {
+    void shouldNotRequireWalKeepSizeOfANodeThatPgbatonRewinds() {
         // Given
         put(1, Fit.node(1).set("wal_keep_size", "0"));
 
         // Then
-        assertThat(found(1))
-                .singleElement()
-                .extracting(ReadinessFinding::text)
-                .asString()
-                .startsWith("wal_keep_size is 0")
-                .endsWith("alter system set wal_keep_size = '1GB', then select pg_reload_conf()");
+        assertThat(found(1)).isEmpty();
     }
 
     @Property
