@@ -68,6 +68,9 @@ end $$;
 -- To keep the standbys' short timeout away from the logical subscriptions of the primary.
 grant alter system on parameter wal_receiver_timeout to ${control};
 
+-- To run CHECKPOINT before a switchover, so that the old primary rejoins quickly.
+grant pg_checkpoint to ${control};
+
 -- For pgbaton cluster remove, which lets the nodes start without etcd.
 grant alter system on parameter pgbaton.removed to ${control};
 

@@ -5,6 +5,7 @@ import io.pgbaton.cli.OperationCommand;
 import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
 import io.pgbaton.cli.UsageException;
+import io.pgbaton.cli.switchover.ForceOption;
 import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
 import io.pgbaton.operations.audit.OperationRecord;
@@ -63,6 +64,8 @@ public final class RestartCommand extends OperationCommand {
                     "Cancel the rolling restart in progress. The current node finishes its restart, and no other node is restarted.")
     private boolean cancel;
 
+    @Mixin private final ForceOption force = new ForceOption();
+
     @Mixin private final OptionalReason reason = new OptionalReason();
 
     @Mixin private final Author author = new Author();
@@ -89,7 +92,11 @@ public final class RestartCommand extends OperationCommand {
                         : waiting(operations)
                                 .run(
                                         new OperationRequest.Restart(
-                                                reason.text(), dryRun, node, null),
+                                                reason.text(),
+                                                dryRun,
+                                                node,
+                                                force.isSet() ? true : null,
+                                                null),
                                         author.name(),
                                         running -> progress(running.request(RestartRequest.class)));
         return end(operations.cluster(), ended.request(RestartRequest.class));

@@ -64,6 +64,8 @@ public final class SwitchoverCommand extends OperationCommand {
 
     @Mixin private final DrainOptions draining = new DrainOptions();
 
+    @Mixin private final ForceOption force = new ForceOption();
+
     @Mixin private final MeasureOptions measure = new MeasureOptions();
 
     @Mixin private final OptionalReason reason = new OptionalReason();
@@ -84,9 +86,9 @@ public final class SwitchoverCommand extends OperationCommand {
         if (cancel && (dryRun || at != null || target.node() != null)) {
             throw new UsageException("--cancel cannot be combined with --to, --at or --dry-run");
         }
-        if (draining.drain() != null && cancel) {
+        if ((draining.drain() != null || force.isSet()) && cancel) {
             throw new UsageException(
-                    "--cancel cannot be combined with --drain-timeout or --terminate");
+                    "--cancel cannot be combined with --drain-timeout, --terminate or --force");
         }
         if (at != null && at.isBefore(now())) {
             throw new UsageException(
@@ -144,16 +146,17 @@ public final class SwitchoverCommand extends OperationCommand {
         return GracefulShutdown.runWithCleanup(
                 () -> {
                     MeasuredSwitchover measured =
-                            measurement.run(
-                                    author.name(),
-                                    reason.text(),
-                                    target.node(),
-                                    draining.drain(),
-                                    output);
+                            measurement.run(author.name(), request(false, null), output);
                     warnIfOptionsWereIgnored(measured.switchover());
                     return output.printResult(measured);
                 },
                 measurement::interrupt);
+    }
+
+    private OperationRequest.Switchover request(boolean checkOnly, @Nullable Instant start) {
+        return OperationRequest.Switchover.of(
+                        reason.text(), checkOnly, target.node(), start, draining.drain())
+                .forcedIf(force.isSet());
     }
 
     private SwitchoverRequest switchOver(
@@ -161,12 +164,7 @@ public final class SwitchoverCommand extends OperationCommand {
         SwitchoverRequest ended =
                 waiting(operations)
                         .run(
-                                OperationRequest.Switchover.of(
-                                        reason.text(),
-                                        checkOnly,
-                                        target.node(),
-                                        null,
-                                        draining.drain()),
+                                request(checkOnly, null),
                                 author.name(),
                                 running ->
                                         output.printProgress(
@@ -194,10 +192,7 @@ public final class SwitchoverCommand extends OperationCommand {
         String cluster = operations.cluster();
         SwitchoverRequest asked =
                 operations
-                        .submit(
-                                OperationRequest.Switchover.of(
-                                        reason.text(), false, target.node(), at, draining.drain()),
-                                author.name())
+                        .submit(request(false, at), author.name())
                         .request(SwitchoverRequest.class);
         if (top().json()) {
             top().printJson(asked);

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
 import io.pgbaton.cluster.domain.request.RestartRequest.State;
 import io.pgbaton.cluster.domain.request.RestartRequest.Step;
+import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
@@ -302,12 +303,13 @@ public final class RollingRestarts {
                     .map(
                             check ->
                                     SwitchoverRequest.request(
-                                            request.id(),
-                                            author,
-                                            check.candidate(),
-                                            null,
-                                            false,
-                                            now()))
+                                                    request.id(),
+                                                    author,
+                                                    check.candidate(),
+                                                    null,
+                                                    false,
+                                                    now())
+                                            .withForce(request.force()))
                     .ifPresent(book.requests()::storeResult);
         } else if (!last.get().hasEnded()) {
             waitOrStop(
@@ -323,10 +325,17 @@ public final class RollingRestarts {
                             + " ended as "
                             + last.get().state()
                             + ": "
-                            + last.get().reason());
+                            + describeFailure(last.get()));
         } else {
             back(request, stop, plan);
         }
+    }
+
+    private static String describeFailure(SwitchoverRequest switchover) {
+        SwitchoverReport report = switchover.report();
+        return report == null || report.failedChecks().isEmpty()
+                ? String.valueOf(switchover.reason())
+                : String.join("; ", SwitchoverReport.details(report.failedChecks()).values());
     }
 
     private void back(RestartRequest request, RestartStep stop, RestartPlan plan) {

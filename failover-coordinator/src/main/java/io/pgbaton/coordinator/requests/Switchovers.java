@@ -10,6 +10,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.DrainPlan;
@@ -55,6 +56,8 @@ final class Switchovers {
     private final SwitchoverAnswers answers;
     private final ReadinessWatch readiness;
     private final DisturbanceWait disturbance;
+    private final LongSupplier nanos;
+    private @Nullable SwitchoverCheckpoint checkpoint;
     private @Nullable TransactionWait wait;
 
     Switchovers(
@@ -71,6 +74,7 @@ final class Switchovers {
         this.answers = new SwitchoverAnswers(context, book);
         this.readiness = readiness;
         this.disturbance = new DisturbanceWait(nanos);
+        this.nanos = nanos;
     }
 
     /** Refuses any due switchover request, because a journal is open. */
@@ -103,8 +107,19 @@ final class Switchovers {
             answers.storeResult(request.get(), topology);
             return Optional.empty();
         }
-        if (disturbance.wasOvertaken(request.get().id(), topology.epoch())) {
+        if (checkpoint != null && !checkpoint.isFor(request.get().id())) {
+            checkpoint = null;
+        }
+        if (disturbance.wasOvertaken(request.get().id(), topology.epoch())
+                || (checkpoint != null && !checkpoint.epoch().equals(topology.epoch()))) {
             answers.refuse(request.get(), topology.epoch(), DisturbanceWait.OVERTAKEN, null);
+            return Optional.empty();
+        }
+        if (checkpoint != null && checkpoint.isRunning()) {
+            if (checkpoint.isSlow() && !request.get().wasStarted()) {
+                book.requests()
+                        .storeResult(request.get().waitingForTransactions(checkpoint.report()));
+            }
             return Optional.empty();
         }
         try {
@@ -117,7 +132,7 @@ final class Switchovers {
             return checked(request.get(), topology, judgement, evidence);
         } catch (NodeException e) {
             if (!waitsAfter(e, request.get(), topology)) {
-                String why = "the primary's transactions cannot be read: " + e.getMessage();
+                String why = "the primary cannot be queried: " + e.getMessage();
                 answers.refuse(request.get(), topology.epoch(), why, request.get().report());
             }
             return Optional.empty();
@@ -150,8 +165,11 @@ final class Switchovers {
 
     private TransactionWait startWait(
             SwitchoverRequest request, Topology topology, Duration timeout) throws NodeException {
-        NodeAccess access = context.access(new Promise(topology.epoch(), book.token()));
-        return new TransactionWait(access, request.id(), topology.primary(), timeout);
+        return new TransactionWait(access(topology), request.id(), topology.primary(), timeout);
+    }
+
+    private NodeAccess access(Topology topology) {
+        return context.access(new Promise(topology.epoch(), book.token()));
     }
 
     /**
@@ -168,7 +186,7 @@ final class Switchovers {
     private Optional<Outcome> checked(
             SwitchoverRequest request, Topology topology, Judgement judgement, Evidence evidence)
             throws NodeException {
-        if (wait == null && request.expired(now())) {
+        if (wait == null && checkpoint == null && request.expired(now())) {
             answers.refuse(
                     request,
                     topology.epoch(),
@@ -204,7 +222,11 @@ final class Switchovers {
             report = storageCheck(topology, evidence).checkAndReport(report);
         }
         report = withPausedStandbyNote(report, evidence);
-        if (request.dryRun() && judgement.verdict() instanceof Verdict.Healthy) {
+        boolean healthy = judgement.verdict() instanceof Verdict.Healthy;
+        if (report.failedChecks().isEmpty() || (request.dryRun() && healthy)) {
+            report = withReplicationRisks(report, request, access(topology), evidence, healthy);
+        }
+        if (request.dryRun() && healthy) {
             report = new UnloggedTables(context, topology.primary()).addTo(report);
         }
         SwitchoverRequest.Drain options = request.drain();
@@ -220,6 +242,11 @@ final class Switchovers {
             report = report.with(plan.check());
         }
         if (answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
+            return Optional.empty();
+        }
+        // A primary that is not healthy may have a full disk, on which a checkpoint can crash it.
+        if (checkpoint == null && healthy) {
+            checkpoint = new SwitchoverCheckpoint(access(topology), request.id(), report, nanos);
             return Optional.empty();
         }
         RecoveryContext paced = context.pacedFor(evidence);
@@ -242,6 +269,35 @@ final class Switchovers {
                 answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
             }
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Adds the checks of {@link ReplicationRisks}.
+     *
+     * @throws NodeException if a healthy primary cannot be queried, and the request could be
+     *     refused because of the answer
+     */
+    private static SwitchoverReport withReplicationRisks(
+            SwitchoverReport report,
+            SwitchoverRequest request,
+            NodeAccess access,
+            Evidence evidence,
+            boolean healthy)
+            throws NodeException {
+        try (Session primary = access.openUnlocked(report.from())) {
+            return ReplicationRisks.read(primary, access.timing().step(), access.spec(), evidence)
+                    .addTo(report, !request.acceptsRisks());
+        } catch (NodeException e) {
+            if (healthy && !request.dryRun() && !request.acceptsRisks()) {
+                throw e;
+            }
+            return report.with(
+                    new SwitchoverReport.Check(
+                            SwitchoverReport.UNKNOWN,
+                            true,
+                            "whether the primary has subscriptions or undeclared standbys: "
+                                    + e.getMessage()));
         }
     }
 

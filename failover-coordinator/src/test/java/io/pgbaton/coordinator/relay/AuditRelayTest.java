@@ -36,7 +36,7 @@ class AuditRelayTest {
         // Given
         OperationRecord restart =
                 operations.submit(
-                        new OperationRequest.Restart("new limits", false, null, null), "ann");
+                        new OperationRequest.Restart("new limits", false, null, null, null), "ann");
         process(relay);
         assertThat(events).isEmpty();
 
@@ -120,7 +120,8 @@ class AuditRelayTest {
     void shouldPublishNeitherDryRunsNorTheLogsOfOtherDeciders() {
         // Given
         OperationRecord dryRun =
-                operations.submit(new OperationRequest.Restart(null, true, null, null), "ann");
+                operations.submit(
+                        new OperationRequest.Restart(null, true, null, null, null), "ann");
         store.put(Key.restart("orders"), dryRun.request(RestartRequest.class).withPlan(List.of()));
         new EtcdOperations(store, "billing", CLOCK)
                 .submit(new OperationRequest.PlaceHold("disk swap", null), "ann");

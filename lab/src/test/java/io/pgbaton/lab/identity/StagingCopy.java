@@ -2,6 +2,7 @@ package io.pgbaton.lab.identity;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.host.Commands;
+import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,29 @@ public final class StagingCopy implements AutoCloseable {
     StagingCopy startStreaming(String address) {
         Commands.run("touch", data() + "/standby.signal");
         return start(address, "-c primary_slot_name=");
+    }
+
+    /**
+     * Starts the copy as a standby that streams from a node under the given name, without a slot.
+     */
+    public void startAsStandbyOf(PostgresServer node, String name) {
+        Commands.run("touch", data() + "/standby.signal");
+        start(
+                ADDRESS,
+                "-c primary_slot_name= -c 'primary_conninfo=host=%s user=%s application_name=%s'"
+                        .formatted(node.address(), Secrets.Role.REPLICATION.user(), name));
+    }
+
+    /** Runs statements in database orders as the superuser, and returns their rows. */
+    public String execute(String statements) {
+        return run(
+                        "psql",
+                        "--no-psqlrc",
+                        "-Atq",
+                        "--host=" + folder,
+                        "--dbname=orders",
+                        "--command=" + statements)
+                .strip();
     }
 
     private StagingCopy start(String address, String options) {

@@ -220,6 +220,9 @@ final class Loss {
         }
         List<String> but = new ArrayList<>();
         primary.fitness().weak().forEach(whose -> but.add("the last commits of " + whose));
+        primary.fitness()
+                .subscriptions()
+                .forEach(one -> but.add("the last rows of subscription " + one.name()));
         ServerVersion version = primary.fitness().settings().version();
         if (version.synchronousCommitFix().isPresent()) {
             but.add(

@@ -88,18 +88,11 @@ public final class Measurement {
     /**
      * Starts the writers, requests the switchover, evaluates the result and drops the scratch
      * table.
-     *
-     * @param to the node to promote; null for the best candidate
-     * @param drain how to treat running transactions; null for the coordinator's default
      */
     public MeasuredSwitchover run(
-            String author,
-            @Nullable String reason,
-            @Nullable String to,
-            SwitchoverRequest.@Nullable Drain drain,
-            Listener listener) {
+            String author, OperationRequest.Switchover switchover, Listener listener) {
         try {
-            measure(author, reason, to, drain, listener);
+            measure(author, switchover, listener);
         } catch (MeasurementException | RequestFailedException e) {
             problems.add(e.getMessage() + whatOfTheOrder(e instanceof MeasurementException));
         } catch (StoreUnavailable e) {
@@ -131,12 +124,7 @@ public final class Measurement {
                 : "";
     }
 
-    private void measure(
-            String author,
-            @Nullable String reason,
-            @Nullable String to,
-            SwitchoverRequest.@Nullable Drain drain,
-            Listener listener) {
+    private void measure(String author, OperationRequest.Switchover switchover, Listener listener) {
         if (cluster.store()
                 .get(Key.majorUpgrade(cluster.name()))
                 .filter(order -> !order.value().hasEnded())
@@ -156,9 +144,7 @@ public final class Measurement {
         waits.sleep(Duration.ZERO);
         long ordered = System.nanoTime();
         sent = true;
-        OperationRecord submitted =
-                operations.submit(
-                        OperationRequest.Switchover.of(reason, false, to, null, drain), author);
+        OperationRecord submitted = operations.submit(switchover, author);
         request = submitted.request(SwitchoverRequest.class);
         SwitchoverRequest end =
                 new OperationWait(

@@ -19,6 +19,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.status.MonitorReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -219,9 +220,7 @@ class MeasurementTest {
     private MeasuredSwitchover run(Measurement measurement) {
         return measurement.run(
                 "ann",
-                null,
-                null,
-                null,
+                OperationRequest.Switchover.of(null, false, null, null, null),
                 new Measurement.Listener() {
                     @Override
                     public void onWritersStarted(String table, String primary) {

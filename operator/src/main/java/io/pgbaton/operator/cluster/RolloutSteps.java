@@ -70,7 +70,8 @@ final class RolloutSteps {
                                     + (node == null
                                             ? "the nodes to apply changed parameters"
                                             : node),
-                            reason -> new OperationRequest.Restart(reason, false, node, null));
+                            reason ->
+                                    new OperationRequest.Restart(reason, false, node, true, null));
             case Rollout.Step.Move(String node) ->
                     request(
                             resource,
@@ -79,7 +80,8 @@ final class RolloutSteps {
                             "Restarting "
                                     + node
                                     + " to move it away from another node's host or zone",
-                            reason -> new OperationRequest.Restart(reason, false, node, null));
+                            reason ->
+                                    new OperationRequest.Restart(reason, false, node, true, null));
             case Rollout.Step.SwitchOver(String to) ->
                     request(
                             resource,
@@ -87,7 +89,8 @@ final class RolloutSteps {
                             step,
                             "Switching over to " + to + " before the primary's node is removed",
                             reason ->
-                                    OperationRequest.Switchover.of(reason, false, to, null, null));
+                                    OperationRequest.Switchover.of(reason, false, to, null, null)
+                                            .forcedIf(true));
         };
     }
 

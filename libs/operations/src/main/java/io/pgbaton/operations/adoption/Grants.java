@@ -114,8 +114,14 @@ public final class Grants {
 
     /** Returns the grants that pgbaton's roles must have in this cluster. */
     public static List<Grant> of(ClusterSpec.Credentials credentials) {
+        // Without this grant, a switchover only omits its checkpoints.
+        Grant checkpoint = parse("grant pg_checkpoint to ${control}", credentials).getFirst();
         return all(credentials).stream()
-                .filter(grant -> !isFurther(grant) && !isOptional(grant))
+                .filter(
+                        grant ->
+                                !isFurther(grant)
+                                        && !isOptional(grant)
+                                        && !grant.equals(checkpoint))
                 .toList();
     }
 

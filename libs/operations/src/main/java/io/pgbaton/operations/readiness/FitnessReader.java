@@ -146,6 +146,7 @@ public final class FitnessReader {
                         : nonNullValues(
                                 session.query(WEAK.formatted(Sql.literals(silent)), patience),
                                 "who"),
+                is(about, "standby") ? List.of() : AsynchronousSubscription.read(session, patience),
                 logins,
                 new WalRetentionReader(patience).read(session),
                 new HeadroomReader(patience).read(session),

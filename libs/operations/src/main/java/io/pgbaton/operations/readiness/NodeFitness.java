@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param hba its pg_hba.conf; null if the control role may not read it
  * @param weak the roles and databases whose {@code synchronous_commit} does not wait for standbys,
  *     such as {@code role app}
+ * @param subscriptions the subscriptions whose commits do not wait for standbys
  * @param logins the login restrictions on pgbaton's roles
  * @param wal the WAL that it cannot remove
  * @param headroom its remaining connections, WAL senders and transaction IDs
@@ -31,6 +32,7 @@ public record NodeFitness(
         ServerSettings settings,
         @Nullable HbaRules hba,
         List<String> weak,
+        List<AsynchronousSubscription> subscriptions,
         Logins logins,
         WalRetention wal,
         Headroom headroom,
@@ -39,6 +41,7 @@ public record NodeFitness(
 
     public NodeFitness {
         weak = List.copyOf(weak);
+        subscriptions = List.copyOf(subscriptions);
     }
 
     /**
@@ -98,6 +101,7 @@ public record NodeFitness(
                 settings,
                 hba,
                 weak,
+                subscriptions,
                 logins,
                 WalRetention.UNKNOWN,
                 Headroom.PLENTY,
@@ -120,6 +124,7 @@ public record NodeFitness(
                 settings,
                 rules,
                 weak,
+                subscriptions,
                 logins,
                 wal,
                 headroom,

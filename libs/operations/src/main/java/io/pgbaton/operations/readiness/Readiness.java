@@ -367,6 +367,8 @@ public record Readiness(
                                     + String.join(", ", fitness.weak())
                                     + " (synchronous_commit): set it to on for them, or accept the risk of data loss"));
         }
+        fitness.subscriptions()
+                .forEach(one -> found.add(ReadinessFinding.weak(node, one.message())));
         return found;
     }
 

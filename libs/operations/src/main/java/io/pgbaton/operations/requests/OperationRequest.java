@@ -36,6 +36,8 @@ public sealed interface OperationRequest {
      * @param at when to begin; null for immediately
      * @param drainTimeout how long to wait for running transactions, such as {@code 10s}
      * @param terminate whether to terminate the transactions that outlast the wait
+     * @param force true to proceed although a subscription can lose rows, or an undeclared standby
+     *     cannot follow. Otherwise null, because an older gateway rejects the field
      * @param epoch the epoch that the cluster must be in; null for any
      */
     record Switchover(
@@ -45,6 +47,7 @@ public sealed interface OperationRequest {
             @Nullable Instant at,
             @Nullable String drainTimeout,
             boolean terminate,
+            @Nullable Boolean force,
             @Nullable Long epoch)
             implements OperationRequest {
 
@@ -69,7 +72,15 @@ public sealed interface OperationRequest {
                     at,
                     drain == null ? null : Quantity.format(drain.timeout()),
                     drain != null && drain.terminate(),
+                    null,
                     null);
+        }
+
+        /** Returns a copy of this request that has {@link #force} if the argument is true. */
+        public Switchover forcedIf(boolean forced) {
+            return forced
+                    ? new Switchover(reason, dryRun, to, at, drainTimeout, terminate, true, epoch)
+                    : this;
         }
     }
 
@@ -78,10 +89,15 @@ public sealed interface OperationRequest {
      *
      * @param node the only node to restart; null for every node with a setting that is pending a
      *     restart
+     * @param force as for {@link Switchover}
      * @param epoch the epoch that the cluster must be in; null for any
      */
     record Restart(
-            @Nullable String reason, boolean dryRun, @Nullable String node, @Nullable Long epoch)
+            @Nullable String reason,
+            boolean dryRun,
+            @Nullable String node,
+            @Nullable Boolean force,
+            @Nullable Long epoch)
             implements OperationRequest {}
 
     /**

@@ -24,12 +24,23 @@ record RestartRequests(RequestClient client) {
         DeclaredNodes.require(client.store(), client.cluster(), options.node());
         client.requireEpoch(options.epoch());
         return client.submit(
-                client.record(OperationType.RESTART, by, "node", options.node())
+                client.record(
+                                OperationType.RESTART,
+                                by,
+                                "node",
+                                options.node(),
+                                "force",
+                                options.force())
                         .asDryRun(options.dryRun()),
                 by,
                 Key.restart(client.cluster()),
                 RestartRequest.request(
-                        by.id(), by.author(), options.node(), options.dryRun(), client.now()),
+                                by.id(),
+                                by.author(),
+                                options.node(),
+                                options.dryRun(),
+                                client.now())
+                        .withForce(options.force()),
                 known -> !known.hasEnded(),
                 _ -> "check it with pgbaton status, or cancel it with pgbaton restart --cancel");
     }

@@ -44,7 +44,8 @@ record SwitchoverRequests(RequestClient client) {
                                 at,
                                 options.dryRun(),
                                 client.now())
-                        .withDrainOptions(drain(options));
+                        .withDrainOptions(drain(options))
+                        .withForce(options.force());
         return client.submit(
                 client.record(
                                 OperationType.SWITCHOVER,
@@ -56,7 +57,9 @@ record SwitchoverRequests(RequestClient client) {
                                 "drain-timeout",
                                 options.drainTimeout(),
                                 "terminate",
-                                options.terminate())
+                                options.terminate(),
+                                "force",
+                                options.force())
                         .asDryRun(options.dryRun()),
                 by,
                 Key.switchover(client.cluster()),

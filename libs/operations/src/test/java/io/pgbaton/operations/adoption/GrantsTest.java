@@ -81,7 +81,7 @@ class GrantsTest {
                 .noneMatch(
                         s ->
                                 s.matches(
-                                        ".*(unusable_files|pg_ident|test_replication_login|locate_server|library_files).*"));
+                                        ".*(unusable_files|pg_ident|test_replication_login|locate_server|library_files|pg_checkpoint to ctl).*"));
     }
 
     @Test

@@ -22,6 +22,7 @@ public final class Fit {
     private boolean rewindable = true;
     private NodeFitness.Grants grants = new NodeFitness.Grants(true, List.of(), List.of());
     private List<String> weak = List.of();
+    private List<AsynchronousSubscription> subscriptions = List.of();
     private NodeFitness.Logins logins = new NodeFitness.Logins(List.of(), List.of());
     private WalRetention wal = WalRetention.UNKNOWN;
     private Headroom headroom = Headroom.PLENTY;
@@ -91,6 +92,11 @@ public final class Fit {
         return this;
     }
 
+    public Fit subscribing(AsynchronousSubscription... all) {
+        subscriptions = List.of(all);
+        return this;
+    }
+
     Fit logins(List<String> unendable, NodeFitness.Login... all) {
         logins = new NodeFitness.Logins(List.of(all), unendable);
         return this;
@@ -126,6 +132,7 @@ public final class Fit {
                 new ServerSettings(new TreeMap<>(settings), flaws, reloads),
                 hba,
                 new ArrayList<>(weak),
+                subscriptions,
                 logins,
                 wal,
                 headroom,

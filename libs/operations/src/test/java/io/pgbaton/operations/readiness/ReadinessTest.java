@@ -180,6 +180,23 @@ class ReadinessTest {
     }
 
     @Test
+    void shouldReportASubscriptionThatCanLoseRowsWithItsFix() {
+        // Given
+        put(1, Fit.node(1).subscribing(new AsynchronousSubscription("\"Feed\"", "orders", false)));
+
+        // When
+        Readiness readiness = readiness();
+
+        // Then
+        assertThat(readiness.messages())
+                .singleElement()
+                .asString()
+                .endsWith(
+                        "in database orders, run: alter subscription \"Feed\" set (synchronous_commit = on)");
+        assertThat(readiness.isCritical()).isFalse();
+    }
+
+    @Test
     void shouldReportWhatDelaysTheNextFailoverWithoutBlockingIt() {
         // Given
         put(

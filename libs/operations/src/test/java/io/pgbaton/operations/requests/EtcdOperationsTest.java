@@ -54,7 +54,8 @@ class EtcdOperationsTest {
         assertThatThrownBy(
                         () ->
                                 operations.submit(
-                                        new Switchover(null, false, null, null, null, false, 7L),
+                                        new Switchover(
+                                                null, false, null, null, null, false, null, 7L),
                                         "ann"))
                 .hasMessageContaining("not 7");
         assertThat(store.applied()).isZero();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to only report what would be done
  * @param answer why the request was refused or stopped; null if there is nothing to report
  * @param stops the nodes to restart, in order; empty until the request starts
+ * @param force the {@link SwitchoverRequest#force} of the primary's switchover
  */
 public record RestartRequest(
         String id,
@@ -23,7 +24,8 @@ public record RestartRequest(
         Instant asked,
         State state,
         @Nullable String answer,
-        List<RestartStep> stops)
+        List<RestartStep> stops,
+        @Nullable Boolean force)
         implements OperatorRequest {
 
     /** The state of a rolling restart. */
@@ -95,7 +97,13 @@ public record RestartRequest(
     /** Creates a new rolling restart request. */
     public static RestartRequest request(
             String id, String author, @Nullable String node, boolean dryRun, Instant now) {
-        return new RestartRequest(id, author, node, dryRun, now, State.ASKED, null, List.of());
+        return new RestartRequest(
+                id, author, node, dryRun, now, State.ASKED, null, List.of(), null);
+    }
+
+    /** Returns a copy of this request with the given {@link #force}. */
+    public RestartRequest withForce(@Nullable Boolean forced) {
+        return new RestartRequest(id, author, node, dryRun, asked, state, answer, stops, forced);
     }
 
     @Override
@@ -126,7 +134,8 @@ public record RestartRequest(
                 asked,
                 dryRun ? State.CHECKED : State.RUNNING,
                 null,
-                plan);
+                plan,
+                force);
     }
 
     /**
@@ -139,10 +148,10 @@ public record RestartRequest(
                 stops.stream().map(s -> s.equals(current) ? s.in(next, now) : s).toList();
         boolean last = all.stream().allMatch(stop -> stop.step() == Step.BACK);
         return new RestartRequest(
-                id, author, node, dryRun, asked, last ? State.DONE : state, null, all);
+                id, author, node, dryRun, asked, last ? State.DONE : state, null, all, force);
     }
 
     public RestartRequest ended(State end, @Nullable String told) {
-        return new RestartRequest(id, author, node, dryRun, asked, end, told, stops);
+        return new RestartRequest(id, author, node, dryRun, asked, end, told, stops, force);
     }
 }

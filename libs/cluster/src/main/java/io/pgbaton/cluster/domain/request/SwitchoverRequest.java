@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     an operator requested it
  * @param drain how to treat running transactions; null to wait until the coordinator's deadline and
  *     terminate none. An older coordinator drops this field, and behaves as if it were null
+ * @param force true to only warn about subscriptions that can lose rows and about undeclared
+ *     standbys; null to refuse the switchover because of them
  */
 public record SwitchoverRequest(
         String id,
@@ -38,7 +40,8 @@ public record SwitchoverRequest(
         @Nullable String reason,
         @Nullable SwitchoverReport report,
         @Nullable String because,
-        @Nullable Drain drain)
+        @Nullable Drain drain,
+        @Nullable Boolean force)
         implements OperatorRequest {
 
     /**
@@ -93,7 +96,19 @@ public record SwitchoverRequest(
             boolean dryRun,
             Instant now) {
         return new SwitchoverRequest(
-                id, author, to, notBefore, dryRun, now, State.ASKED, null, null, null, null, null);
+                id,
+                author,
+                to,
+                notBefore,
+                dryRun,
+                now,
+                State.ASKED,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /**
@@ -116,6 +131,7 @@ public record SwitchoverRequest(
                 null,
                 null,
                 verdict,
+                null,
                 null);
     }
 
@@ -126,12 +142,28 @@ public record SwitchoverRequest(
     public SwitchoverRequest withDrainOptions(@Nullable Drain options) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
-                options);
+                options, force);
+    }
+
+    /** Returns a copy of this request with the given {@link #force}. */
+    public SwitchoverRequest withForce(@Nullable Boolean forced) {
+        return new SwitchoverRequest(
+                id, author, to, notBefore, dryRun, asked, state, epoch, reason, report, because,
+                drain, forced);
+    }
+
+    /**
+     * Returns whether risks to replication that pgbaton does not manage are only warnings. They
+     * also are in an automatic switchover.
+     */
+    public boolean acceptsRisks() {
+        return because != null || Boolean.TRUE.equals(force);
     }
 
     /**
      * Returns whether the decider has picked up the request. This includes a request that has its
-     * pre-flight report and is waiting for transactions to end, which can still be canceled.
+     * pre-flight report and is waiting for checkpoints or transactions, which can still be
+     * canceled.
      */
     @Override
     public boolean wasStarted() {
@@ -162,7 +194,7 @@ public record SwitchoverRequest(
 
     /**
      * Returns a copy of this request that has passed its pre-flight checks and is waiting for
-     * transactions to end.
+     * checkpoints, or for transactions to end.
      */
     public SwitchoverRequest waitingForTransactions(SwitchoverReport preflight) {
         check(State.ASKED);
@@ -206,7 +238,7 @@ public record SwitchoverRequest(
             @Nullable SwitchoverReport preflight) {
         return new SwitchoverRequest(
                 id, author, to, notBefore, dryRun, asked, next, begun, why, preflight, because,
-                drain);
+                drain, force);
     }
 
     private void check(State expected) {
