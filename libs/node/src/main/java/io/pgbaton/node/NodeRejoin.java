@@ -186,6 +186,9 @@ final class NodeRejoin {
             copy.discard();
             return false;
         }
+        // An operator may have deleted the remains of an interrupted rewind, but not their flag
+        // file.
+        new OldPrimaryData(node, directory.paths().work(), Volumes.NONE, binaries).unmark();
         copy.install(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
         tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());

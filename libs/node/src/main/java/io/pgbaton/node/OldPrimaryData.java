@@ -169,7 +169,8 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         }
     }
 
-    private void unmark() {
+    /** Removes the flag file, because the node has complete data again. */
+    void unmark() {
         try {
             Files.deleteIfExists(rewindFlagFile());
         } catch (IOException e) {

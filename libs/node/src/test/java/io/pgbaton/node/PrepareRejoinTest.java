@@ -190,6 +190,23 @@ class PrepareRejoinTest {
     }
 
     @Test
+    void shouldForgetAFailedRewindOnceAnEmptyDirectoryIsCloned() throws IOException {
+        // Given
+        programs.define("pg_rewind", DAMAGING_REWIND);
+        assertThat(prepare(false)).isEqualTo(1);
+        DataFiles.deleteRecursively(folder.resolve("data.pgbaton-work"));
+        DataFiles.deleteRecursively(new DataDirectory(data).paths().ownFiles());
+
+        // When
+        int exit = prepare(false);
+
+        // Then
+        assertThat(exit).as(host.messages()).isZero();
+        assertThat(host.messages()).contains("has no data");
+        assertThat(folder.resolve("data.pgbaton-work-rewinding")).doesNotExist();
+    }
+
+    @Test
     void shouldNotDeleteTheDataIfThePrimaryFailedDuringTheRewind() throws IOException {
         // Given
         programs.define("pg_rewind", "touch down; exit 1");
