@@ -268,6 +268,15 @@ spec:
                     silence: { type: string, description: How long the primary may be unresponsive; default 3s. }
                     restartGrace: { type: string, description: How long the primary may take to start or stop; default 5s. }
                     blockAfter: { type: string, description: How long after a failover no automatic one starts; default 15m. }
+                    promotionTimeout: { type: string, description: How long a promotion that is in progress may take; default 1m. }
+                    waitForPrimary: { type: string, description: How long a failover waits for the primary if only one standby is left; default 10m. }
+                drain:
+                  description: How long switchovers, restarts, evictions and major upgrades wait for transactions, as in the cluster file.
+                  type: object
+                  default: {}
+                  properties:
+                    waitTimeout: { type: string, description: The limit while clients keep working; default 30s. }
+                    pauseTimeout: { type: string, description: The limit while the pools queue new transactions; default 10s. }
                 reads:
                   description: The read-only Service, as in the cluster file.
                   type: object

@@ -1,6 +1,7 @@
 package io.pgbaton.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Key;
@@ -165,6 +166,12 @@ public sealed class AdoptedLab
         } catch (SQLException e) {
             throw new AssertionError("cannot read the clients' rows back from " + primary, e);
         }
+    }
+
+    /** Waits until the output of {@code pgbaton status} contains all of these parts. */
+    public void awaitStatus(String... parts) {
+        await().atMost(SOON.multipliedBy(2))
+                .untilAsserted(() -> assertThat(LabAdoption.status(lab())).contains(parts));
     }
 
     /** Returns the names of the nodes that accept writes. */

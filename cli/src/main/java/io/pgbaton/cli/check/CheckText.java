@@ -2,8 +2,8 @@ package io.pgbaton.cli.check;
 
 import io.pgbaton.check.CheckReport;
 import io.pgbaton.check.ClusterCheck;
-import io.pgbaton.check.Words;
 import io.pgbaton.cli.Table;
+import io.pgbaton.cluster.spec.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +67,7 @@ final class CheckText {
                     sanitize(node.address()),
                     String.valueOf(node.version()),
                     sanitize(role),
-                    behind == null ? unknown : Words.size(behind),
+                    behind == null ? unknown : Quantity.formatSize(behind),
                     sanitize(Objects.requireNonNullElse(node.hindrance(), "")));
         }
         return table.toString();

@@ -295,7 +295,8 @@ final class StatusText {
                         ">TIMELINE",
                         ">LAG BYTES",
                         ">LAG SECONDS",
-                        ">EPOCH");
+                        ">EPOCH",
+                        ">REPLAY BYTES");
         for (ClusterStatus.NodeLine n : status.nodes()) {
             Double lag = n.lagSeconds();
             table.row(
@@ -306,7 +307,8 @@ final class StatusText {
                     shown(n.timeline()),
                     shown(n.lagBytes()),
                     lag == null ? "-" : String.format(Locale.ROOT, "%.1f", Math.max(0, lag)),
-                    shown(n.promised()));
+                    shown(n.promised()),
+                    shown(n.replayBytes()));
         }
         return table.toString();
     }

@@ -18,7 +18,7 @@ final class DrainOptions {
             names = "--drain-timeout",
             paramLabel = "TIME",
             description =
-                    "Wait this long for running transactions (default: 2s): first while clients keep"
+                    "Wait this long for running transactions, instead of the limits in spec.drain: first while clients keep"
                             + " working, and again while the pools queue them. The second wait stays below"
                             + " PgBouncer's query_wait_timeout.")
     private @Nullable Duration timeout;
@@ -27,7 +27,7 @@ final class DrainOptions {
             names = "--terminate",
             description =
                     "Terminate the sessions whose transactions outlast the wait, instead of aborting the switchover."
-                            + " Their clients get an error.")
+                            + " Their clients get an error. Without --drain-timeout, the wait is 2s.")
     private boolean terminate;
 
     /**

@@ -88,10 +88,10 @@ class StatusCommandTest {
                         rule      ANY 1 of pg3
                         decider   fc-1 at 127.0.0.61:8082 since 2026-11-21 10:58:20Z (2h ago)
 
-                        NODE  ROLE     REGION    STATE                     TIMELINE  LAG BYTES  LAG SECONDS  EPOCH
-                        pg1   standby  eu-west   down (3/3 vantages)              -          -            -      -
-                        pg2   primary  eu-north  writable                         2          -            -      2
-                        pg3   standby  eu-south  streaming (2/3 vantages)         2        256          0.4      2
+                        NODE  ROLE     REGION    STATE                     TIMELINE  LAG BYTES  LAG SECONDS  EPOCH  REPLAY BYTES
+                        pg1   standby  eu-west   down (3/3 vantages)              -          -            -      -             -
+                        pg2   primary  eu-north  writable                         2          -            -      2             -
+                        pg3   standby  eu-south  streaming (2/3 vantages)         2        256          0.4      2             0
 
                         POOL  TYPE       TARGET           EPOCH  STATE
                         rw    pgbouncer  127.0.0.12:5432      2  serving
@@ -271,10 +271,10 @@ class StatusCommandTest {
                         """
                         cluster orders, as observed by the health-monitors
 
-                        NODE  ROLE     REGION  STATE                TIMELINE  LAG BYTES  LAG SECONDS  EPOCH
-                        pg1   -        -       down (2/2 vantages)         -          -            -      -
-                        pg2   primary  -       writable                    2          -            -      2
-                        pg3   standby  -       streaming                   2        256          0.4      2
+                        NODE  ROLE     REGION  STATE                TIMELINE  LAG BYTES  LAG SECONDS  EPOCH  REPLAY BYTES
+                        pg1   -        -       down (2/2 vantages)         -          -            -      -             -
+                        pg2   primary  -       writable                    2          -            -      2             -
+                        pg3   standby  -       streaming                   2        256          0.4      2             0
                         """);
     }
 

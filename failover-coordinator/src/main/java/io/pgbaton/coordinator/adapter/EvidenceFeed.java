@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.adapter;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.evidence.LastAnswer;
 import io.pgbaton.coordinator.domain.evidence.LatestObservations;
+import io.pgbaton.coordinator.domain.evidence.ReplayRates;
 import io.pgbaton.coordinator.domain.verdict.CalmEvidence;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
@@ -39,6 +40,7 @@ public final class EvidenceFeed {
 
     private final Map<String, Long> overloadedAt = new HashMap<>();
     private final LatestObservations book = new LatestObservations();
+    private final ReplayRates rates = new ReplayRates();
     private final Map<String, Answer> answers = new HashMap<>();
     private final Map<String, Long> toldAt = new HashMap<>();
     private final LongSupplier nanos;
@@ -134,6 +136,7 @@ public final class EvidenceFeed {
         boolean taken = book.add(seen, now);
         if (taken && seen.state() != null) {
             answers.put(seen.node(), new Answer(seen.state(), now));
+            rates.add(seen.node(), seen.state(), now);
         }
         return taken;
     }
@@ -158,10 +161,11 @@ public final class EvidenceFeed {
 
     /** Returns the latest observations with their current ages. */
     public synchronized Evidence snapshot() {
-        Evidence evidence = book.at(nanos.getAsLong());
-        return activity == Activity.DISTURBED
-                ? evidence
-                : CalmEvidence.of(evidence).orElse(evidence);
+        long now = nanos.getAsLong();
+        Evidence seen = book.at(now);
+        Evidence evidence =
+                activity == Activity.DISTURBED ? seen : CalmEvidence.of(seen).orElse(seen);
+        return evidence.withBacklogs(rates.backlogs(now));
     }
 
     /** Returns the state that each node reported in its last answer to a probe. */

@@ -11,6 +11,7 @@ import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -22,6 +23,7 @@ final class FindingsWatch {
     private final LastingFindings lasting;
     private final ObsoleteAlerts obsolete;
     private final JournalStore book;
+    private final DeciderContext decider;
 
     /**
      * @param nanos a monotonic clock
@@ -32,6 +34,7 @@ final class FindingsWatch {
             JournalStore book,
             LongSupplier nanos) {
         this.book = book;
+        this.decider = decider;
         this.context = context;
         this.parts = new ComponentWatch(decider, context.spec(), nanos);
         this.lasting = new LastingFindings(decider.store(), context, nanos);
@@ -80,7 +83,27 @@ final class FindingsWatch {
                             parts.snapshot(topology, !judgement.refusing().isEmpty()),
                             following,
                             toldElsewhere);
-            lasting.update(topology.epoch(), found.isEmpty() ? unreplaced(topology) : found);
+            lasting.update(
+                    topology.epoch(),
+                    found.isEmpty()
+                            ? unreplaced(topology)
+                            : found.stream().map(this::withRejoin).toList());
         }
+    }
+
+    /** Replaces the advice to start a standby if it is down because its data is being repaired. */
+    private Finding withRejoin(Finding finding) {
+        return Optional.of(finding)
+                .filter(_ -> finding.kind() == Finding.Kind.STANDBY_MISSING)
+                .flatMap(_ -> decider.rejoinProgress(finding.subject()))
+                .map(
+                        progress ->
+                                new Finding(
+                                        finding.kind(),
+                                        finding.subject(),
+                                        finding.critical(),
+                                        "%s is rejoining (%s), and starts by itself afterwards; pgbaton status shows the progress"
+                                                .formatted(finding.subject(), progress.activity())))
+                .orElse(finding);
     }
 }

@@ -1,18 +1,30 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.cluster.domain.RejoinProgress;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.ClusterView;
+import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.adapter.EvidenceFeed;
 import io.pgbaton.coordinator.adapter.PoolFeed;
+import io.pgbaton.coordinator.domain.DrainPlan;
+import io.pgbaton.coordinator.domain.evidence.AgedObservation;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Timing;
+import io.pgbaton.coordinator.recovery.host.CommandRestart;
+import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -104,11 +116,49 @@ public record DeciderContext(
                 spec, warm, guard, timing, routed, clock, restartOf(spec), this::route);
     }
 
+    /** Returns the plan for running transactions, within the limits of the cluster's pools. */
+    public DrainPlan drainPlan(ClusterSpec spec, SwitchoverRequest.Drain options) {
+        return DrainPlan.of(options, timing.switchover(), spec, pools.reachabilityByPool());
+    }
+
+    /** Returns the plan for running transactions that the cluster file's policy sets. */
+    public DrainPlan drainPlan(ClusterSpec spec) {
+        return drainPlan(spec, spec.drain().options());
+    }
+
     /** Returns the way to restart the nodes of a cluster file. */
     public NodeRestart restartOf(ClusterSpec spec) {
         return pods == null || spec.restart() != null
-                ? NodeRestart.usingCommand(spec.restart())
+                ? new CommandRestart(spec.restart(), this::activityOf)
                 : pods;
+    }
+
+    /** Returns what a node is doing, according to the monitors and to {@code node prepare}. */
+    public NodeActivity.State activityOf(String node) {
+        Evidence seen = evidence.snapshot();
+        List<AgedObservation> fresh =
+                seen.of(node).values().stream().filter(AgedObservation::fresh).toList();
+        if (seen.isStartingOrStopping(node)) {
+            return NodeActivity.State.WORKING;
+        }
+        if (fresh.stream().anyMatch(AgedObservation::alive)) {
+            return NodeActivity.State.RUNNING;
+        }
+        if (rejoinProgress(node).isPresent()) {
+            return NodeActivity.State.WORKING;
+        }
+        return fresh.stream().anyMatch(one -> one.seen().outcome() == ProbeOutcome.REFUSED)
+                ? NodeActivity.State.DOWN
+                : NodeActivity.State.UNKNOWN;
+    }
+
+    /** Returns the work that {@code node prepare} is doing on a node, as far as etcd shows it. */
+    public Optional<RejoinProgress> rejoinProgress(String node) {
+        try {
+            return cached.get().get(Key.rejoining(cluster, node)).map(Versioned::value);
+        } catch (StoreUnavailable e) {
+            return Optional.empty();
+        }
     }
 
     private @Nullable String route(String source, String target) {

@@ -31,6 +31,9 @@ public final class Refusals {
      */
     static final Duration LASTING = Duration.ofSeconds(10);
 
+    /** How often the stored refusal is updated with the WAL that remains to be replayed. */
+    private static final Duration REFRESH = Duration.ofSeconds(2);
+
     private final RecoveryContext context;
     private final JournalStore book;
     private @Nullable Veto toldVeto;
@@ -38,6 +41,7 @@ public final class Refusals {
     private Set<String> toldNodes = Set.of();
     private Instant since = Instant.EPOCH;
     private boolean called;
+    private Instant storedAt = Instant.EPOCH;
 
     /**
      * Whether the alert of a refusal may be firing. An earlier decider may have raised one without
@@ -65,6 +69,9 @@ public final class Refusals {
         }
         alertIfPersistent(veto, reason, now);
         if (veto == toldVeto && epoch.equals(toldEpoch) && nodes.keySet().equals(toldNodes)) {
+            if (veto == Veto.WAITING_FOR_REPLAY && now.isAfter(storedAt.plus(REFRESH))) {
+                store(epoch, veto, reason, nodes);
+            }
             return;
         }
         toldVeto = veto;
@@ -72,8 +79,14 @@ public final class Refusals {
         toldNodes = Set.copyOf(nodes.keySet());
         LOG.warnf("operation refused veto=%s reason=%s nodes=%s", veto.label(), reason, nodes);
         alert(veto, reason);
-        book.notices().refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), now));
+        store(epoch, veto, reason, nodes);
         context.publishRefusal(epoch, veto, reason, new TreeMap<>(nodes), now);
+    }
+
+    private void store(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
+        storedAt = context.clock().instant();
+        book.notices()
+                .refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), storedAt));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.pgbaton.coordinator.domain.Advice;
 import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.CandidateChoice;
 import io.pgbaton.coordinator.domain.DryCheck;
+import io.pgbaton.coordinator.domain.FailoverDelay;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
@@ -17,6 +18,7 @@ import io.pgbaton.coordinator.domain.verdict.Judge;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +28,8 @@ import java.util.stream.Collectors;
 
 /**
  * Determines why no automatic failover may start although the primary is convicted: the cluster
- * file, a hold, the dry check (step 0) or the fleet budget. These checks run before any node is
- * changed.
+ * file, a hold, the dry check (step 0), a {@link FailoverDelay} or the fleet budget. These checks
+ * run before any node is changed.
  */
 public final class Vetoes {
 
@@ -84,10 +86,14 @@ public final class Vetoes {
     /**
      * Returns the first veto that applies, or empty if a failover may start. Puts the cluster on
      * hold if the fleet budget is exceeded.
+     *
+     * @param failingFor how long the primary has been failing
      */
     public Optional<Objection> firstVetoOrHold(
-            Topology topology, Judgement judgement, Evidence evidence) {
-        Optional<Objection> found = firstVeto(topology, judgement, evidence);
+            Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
+        Optional<Objection> found =
+                firstVeto(topology, judgement, evidence)
+                        .or(() -> delay(topology, judgement, evidence, failingFor));
         if (found.isPresent()) {
             return found;
         }
@@ -101,10 +107,23 @@ public final class Vetoes {
      * effects. Returns false if the primary may acknowledge commits alone (n = 0), because nothing
      * would then show that it is cut off.
      */
-    public boolean wouldAllowFailover(Topology topology, Judgement judgement, Evidence evidence) {
+    public boolean wouldAllowFailover(
+            Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
         return Quorum.rules(topology, book.epochs()).stream().allMatch(QuorumRule::synchronous)
                 && firstVeto(topology, judgement, evidence).isEmpty()
+                && delay(topology, judgement, evidence, failingFor).isEmpty()
                 && fleet.exceeded(failover(topology, judgement)).isEmpty();
+    }
+
+    private Optional<Objection> delay(
+            Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
+        return FailoverDelay.forPrimary(
+                        context.spec(), topology, book.epochs(), evidence, failingFor)
+                .or(
+                        () ->
+                                FailoverDelay.forReplay(
+                                        topology, judgement.verdict(), evidence, failingFor))
+                .map(delay -> new Objection(delay.veto(), delay.text(), delay.nodes()));
     }
 
     /**

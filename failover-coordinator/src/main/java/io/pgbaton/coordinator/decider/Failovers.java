@@ -6,14 +6,18 @@ import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.context.Vetoes;
 import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
+import io.pgbaton.coordinator.domain.FailoverDelay;
+import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.verdict.Judge;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.Recovery;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -32,6 +36,7 @@ final class Failovers {
     private final BrokenStorage storage;
     private final UnconfirmedDeath unconfirmed;
     private final Vetoes vetoes;
+    private final Timers since;
 
     /**
      * @param nanos a monotonic clock
@@ -49,12 +54,41 @@ final class Failovers {
         this.stuck = new StuckPrimary(context, book, refusals, nanos);
         this.storage = new BrokenStorage(context, book, nanos, Thread::startVirtualThread);
         this.unconfirmed = new UnconfirmedDeath(context, book, refusals, nanos);
+        this.since = new Timers(nanos);
         this.vetoes = new Vetoes(context, book, fleet, exposure);
     }
 
-    /** Returns the verdict on the primary, which allows for the decider's own redials. */
+    /**
+     * Returns the verdict on the primary, which allows for the decider's own redials. Also times
+     * how long the primary has been failing.
+     */
     Judgement judge(Topology topology, Evidence evidence) {
-        return Judge.judge(context.spec(), topology, evidence, stuck.reconnecting(topology));
+        Judgement judgement =
+                Judge.judge(context.spec(), topology, evidence, stuck.reconnecting(topology));
+        Verdict verdict = judgement.verdict();
+        boolean failing =
+                verdict.convicts()
+                        || judgement.redial()
+                        || book.openJournal().isPresent()
+                        || (verdict instanceof Verdict.NoLogins logins && logins.storage() != null);
+        if (failing) {
+            since.track(this, topology.epoch());
+        } else if (verdict.servesClients() || verdict instanceof Verdict.UnreachableFrom) {
+            since.track(this, null);
+        }
+        return judgement;
+    }
+
+    private Duration failingFor(Topology topology) {
+        return since.timeInState(this, topology.epoch());
+    }
+
+    /** Returns a run of an automatic recovery, which may still wait for the primary. */
+    Recovery recovery(Topology topology) {
+        return new Recovery(
+                context,
+                book,
+                FailoverDelay.mayWaitForPrimary(context.spec(), failingFor(topology)));
     }
 
     /** Records the primary's latest observed WAL position. */
@@ -70,9 +104,20 @@ final class Failovers {
         return storage.testOrConvict(topology, judgement.verdict())
                 || judgement.verdict().convicts()
                 || stuck.redialOrConvict(
-                        topology,
-                        judgement,
-                        () -> vetoes.wouldAllowFailover(topology, judgement, evidence));
+                        topology, judgement, () -> mayRedial(topology, judgement, evidence));
+    }
+
+    /**
+     * The voters of a primary that still serves clients are disconnected only if a failover could
+     * follow, because they cannot reconnect while new logins fail. Lagging voters cannot reconnect
+     * either.
+     */
+    private boolean mayRedial(Topology topology, Judgement judgement, Evidence evidence) {
+        Duration failingFor = failingFor(topology);
+        return judgement.verdict().servesClients()
+                ? vetoes.wouldAllowFailover(topology, judgement, evidence, failingFor)
+                : FailoverDelay.forReplay(topology, judgement.verdict(), evidence, failingFor)
+                        .isEmpty();
     }
 
     /**
@@ -96,7 +141,7 @@ final class Failovers {
     Optional<Outcome> begin(Topology topology, Judgement judgement, Evidence evidence) {
         String label = judgement.verdict().label();
         Optional<Vetoes.Objection> objection =
-                vetoes.firstVetoOrHold(topology, judgement, evidence);
+                vetoes.firstVetoOrHold(topology, judgement, evidence, failingFor(topology));
         if (objection.isPresent()) {
             Vetoes.Objection refused = objection.get();
             refusals.report(
@@ -107,7 +152,7 @@ final class Failovers {
             return Optional.empty();
         }
         return Optional.of(
-                new Recovery(context, book)
+                recovery(topology)
                         .begin(
                                 topology.primary(),
                                 label + ": " + judgement.reason(),

@@ -33,6 +33,12 @@ final class OutcomeHandler {
     private final LastRoleChange lastRoleChange;
     private final Timers since;
 
+    /**
+     * The phase in which a promotion was last found in progress. A later failure, such as a
+     * statement that times out on the busy disk, does not end the promotion.
+     */
+    private @Nullable Phase promoting;
+
     private record Phase(Epoch epoch, RecoveryPhase phase) {
         private static Phase of(Journal open) {
             return new Phase(open.epoch(), open.phase());
@@ -72,7 +78,11 @@ final class OutcomeHandler {
             case Outcome.Refused(Veto veto, Map<String, String> nodes) ->
                     refusals.report(epoch, veto, veto.text(), nodes);
             case Outcome.Open(Veto veto, String reason, Map<String, String> nodes) -> {
-                book.openJournal().ifPresent(open -> since.track(this, Phase.of(open)));
+                Phase phase = book.openJournal().map(Phase::of).orElse(null);
+                since.track(this, phase);
+                if (veto == Veto.PROMOTION_SLOW) {
+                    promoting = phase;
+                }
                 refusals.report(
                         book.openJournal().map(Journal::epoch).orElse(epoch), veto, reason, nodes);
             }
@@ -90,6 +100,11 @@ final class OutcomeHandler {
      */
     Duration timeWithoutProgress(@Nullable Journal open) {
         return open == null ? Duration.ZERO : since.timeInState(this, Phase.of(open));
+    }
+
+    /** Returns whether the candidate's promotion was found in progress in the journal's phase. */
+    boolean isPromoting(@Nullable Journal open) {
+        return open != null && Phase.of(open).equals(promoting);
     }
 
     /** Clears the current refusal. */

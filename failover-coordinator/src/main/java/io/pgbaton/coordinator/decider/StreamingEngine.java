@@ -11,6 +11,7 @@ import io.pgbaton.coordinator.alerts.RoundReporter;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.Refusals;
 import io.pgbaton.coordinator.domain.NextStep;
+import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.evidence.StreamingStandbys;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
@@ -151,6 +152,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         }
         upkeep.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
+            upkeep.endSilentStreams(topology, evidence);
             tell(round);
         }
         Optional<Outcome> ordered =
@@ -167,6 +169,7 @@ final class StreamingEngine implements ActiveSiteEngine {
                                 book.epochs(),
                                 open,
                                 outcomes.timeWithoutProgress(open),
+                                outcomes.isPromoting(open),
                                 evidence,
                                 open == null
                                         && failovers.tryConvict(
@@ -201,7 +204,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         Outcome outcome =
                 open.kind() == Journal.Kind.SWITCHOVER
                         ? new Switchover(context, book, pauses).resume(open)
-                        : new Recovery(context, book).resume(open);
+                        : failovers.recovery(round.topology()).resume(open);
         ended(round, diagnosis.withDiagnosis(open, outcome));
         book.openJournal().ifPresent(still -> upkeep.restartNodesForSeal(still, round.topology()));
     }
@@ -285,7 +288,12 @@ final class StreamingEngine implements ActiveSiteEngine {
     }
 
     private void ended(Round round, Outcome outcome) {
-        outcomes.handle(round.from(), outcome, round.epoch());
+        Outcome explained =
+                ReplayDiagnosis.explain(
+                        outcome,
+                        Quorum.rules(round.topology(), book.epochs()),
+                        decider.evidence().snapshot());
+        outcomes.handle(round.from(), explained, round.epoch());
     }
 
     @Override

@@ -55,11 +55,9 @@ final class StuckPrimary {
      * Makes the voters reconnect if that is due, and returns whether the primary is convicted as
      * stuck.
      *
-     * @param replaceable whether a failover could follow; the voters of a primary that still serves
-     *     clients are disconnected only in that case, because they cannot reconnect while new
-     *     logins fail
+     * @param mayRedial whether the voters may be disconnected now
      */
-    boolean redialOrConvict(Topology topology, Judgement judgement, BooleanSupplier replaceable) {
+    boolean redialOrConvict(Topology topology, Judgement judgement, BooleanSupplier mayRedial) {
         Duration silence = context.spec().failover().silence();
         long now = nanos.getAsLong();
         Redialing known = redialing;
@@ -72,8 +70,7 @@ final class StuckPrimary {
             vetoed = true;
             refuse(topology, judgement, known);
         }
-        if (known.due(judgement, silence, now)
-                && (!judgement.verdict().servesClients() || replaceable.getAsBoolean())) {
+        if (known.due(judgement, silence, now) && mayRedial.getAsBoolean()) {
             redial(topology);
         }
         return false;

@@ -10,19 +10,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plan by which a switchover with {@code --drain-timeout} or {@code --terminate} handles
- * running transactions. Has no side effects.
+ * The plan by which a planned change of the primary handles running transactions. Has no side
+ * effects.
  *
  * @param timeout how long the switchover waits before the pools pause
  * @param pause how long the switchover waits while the pools queue their clients
- * @param limit why {@code pause} is shorter than the timeout; null if it is not
+ * @param limit why {@code pause} is shorter than requested; null if it is not
  */
 public record DrainPlan(
         Duration timeout, Duration pause, boolean terminate, @Nullable String limit) {
 
     /** The advice that follows the list of blocking sessions in a refusal. */
     public static final String ADVICE =
-            "use pgbaton switchover --drain-timeout TIME to wait longer, or --terminate to terminate such sessions";
+            "to wait longer, raise the limits in spec.drain or use pgbaton switchover --drain-timeout TIME; --terminate terminates such sessions";
 
     /**
      * The part of a pool's {@code query_wait_timeout} that is reserved for the promotion or the
@@ -34,7 +34,7 @@ public record DrainPlan(
      * Returns a plan whose pause is short enough that no pool disconnects the clients that it has
      * queued.
      *
-     * @param usual the pause of a switchover without options, which is always allowed
+     * @param usual the coordinator's switchover deadline, for which a pause is always allowed
      * @param pools the monitors' recent observations of each pool, by name
      */
     public static DrainPlan of(
@@ -42,7 +42,7 @@ public record DrainPlan(
             Duration usual,
             ClusterSpec spec,
             Map<String, PoolReachability> pools) {
-        Duration pause = longer(drain.timeout(), usual);
+        Duration pause = longer(drain.pause(), usual);
         String limit = null;
         for (ClusterSpec.Pool pool : spec.pools()) {
             PoolReachability seen = pools.get(pool.name());

@@ -170,7 +170,6 @@ public final class Eligibility {
             return this;
         }
         NodeState state = seen.get();
-        long backlog = backlog(state);
         boolean older =
                 evidence.state(topology.primary())
                         .filter(
@@ -183,8 +182,22 @@ public final class Eligibility {
                         Objection.NOT_STREAMING)
                 .requireLowLag(evidence, topology.primary())
                 .require(!state.replayPaused(), Objection.REPLAY_PAUSED)
-                .require(backlog <= Lag.MOST, Objection.REPLAY_LAGGING, backlog)
+                .requireShortReplay(evidence)
                 .require(!older, Objection.OLDER);
+    }
+
+    /**
+     * Requires that the node could replay the WAL that it has received while clients are paused.
+     */
+    Eligibility requireShortReplay(Evidence evidence) {
+        long bytes = evidence.state(node).map(Eligibility::backlog).orElse(0L);
+        boolean slow =
+                evidence.backlog(node)
+                        .filter(
+                                backlog ->
+                                        backlog.advancesForLongerThan(FailoverDelay.SHORT_REPLAY))
+                        .isPresent();
+        return require(bytes <= Lag.MOST && !slow, Objection.REPLAY_LAGGING, bytes);
     }
 
     /**
@@ -261,10 +274,6 @@ public final class Eligibility {
 
     /** Returns the number of WAL bytes that a standby has received but not replayed. */
     static long backlog(NodeState state) {
-        String received = state.receiveLsn();
-        String replayed = state.replayLsn();
-        return received == null || replayed == null
-                ? 0
-                : Math.max(0, Lsn.parse(received).bytes() - Lsn.parse(replayed).bytes());
+        return Objects.requireNonNullElse(Lag.backlog(state), 0L);
     }
 }

@@ -52,6 +52,7 @@ public sealed interface NextStep {
      * @param epochs all recorded epochs
      * @param open the open journal, or null if no recovery is in progress
      * @param inVain how long the journal's current phase has been retried without progress
+     * @param promoting whether the candidate's promotion was found in progress in this phase
      * @param convicted whether the topology's primary is convicted; relevant only if no journal is
      *     open
      */
@@ -61,6 +62,7 @@ public sealed interface NextStep {
             List<EpochRecord> epochs,
             @Nullable Journal open,
             Duration inVain,
+            boolean promoting,
             Evidence evidence,
             boolean convicted) {
 
@@ -94,6 +96,9 @@ public sealed interface NextStep {
                 && (open.phase() != RecoveryPhase.READOPTING || acknowledgesAlone(topology))) {
             return Optional.empty();
         }
+        if (candidate != null && isStillPromoting(seen, candidate)) {
+            return Optional.empty();
+        }
         boolean stuck = seen.inVain().compareTo(STALL_TIMEOUT) > 0;
         if ((isGone(seen, needed) || stuck) && hasOtherWay(seen, needed)) {
             return Optional.of(
@@ -108,6 +113,24 @@ public sealed interface NextStep {
                 ? option
                 : NextEpochOption.rollBackToOldPrimary(
                         seen.spec(), topology, seen.epochs(), open, seen.evidence());
+    }
+
+    /**
+     * Returns whether a promotion is in progress and has time left. A promotion cannot be canceled,
+     * so abandoning it would only create a branch. A candidate that is writable on the old timeline
+     * was killed in mid-promotion [T10].
+     */
+    private static boolean isStillPromoting(Seen seen, Journal.Candidate candidate) {
+        return seen.promoting()
+                && seen.inVain().compareTo(seen.spec().failover().promotionTimeout()) <= 0
+                && !isGone(seen, candidate.node())
+                && seen.evidence()
+                        .state(candidate.node())
+                        .filter(
+                                state ->
+                                        !state.inRecovery()
+                                                && state.timeline() <= candidate.fork().timeline())
+                        .isEmpty();
     }
 
     /**

@@ -215,7 +215,30 @@ public record Preflight(
                             stuck.forEach(against::replace);
                             return failed("voters", refused.veto().text() + " " + against);
                         })
-                .orElseGet(() -> passed("voters", "enough are reachable"));
+                .orElseGet(this::checkVotersReplay);
+    }
+
+    /** Checks that enough voters could be drained while clients are paused. */
+    private SwitchoverReport.Check checkVotersReplay() {
+        SortedMap<String, String> lagging = new TreeMap<>();
+        for (String voter : topology.voters()) {
+            Eligibility.ignoringDeclaration(voter)
+                    .requireShortReplay(evidence)
+                    .objection()
+                    .ifPresent(why -> lagging.put(voter, why));
+        }
+        return DryCheck.check(spec, rules, evidence.without(lagging.keySet()), topology.primary())
+                        .isEmpty()
+                ? passed("voters", "enough are reachable")
+                : failed(
+                        "voters",
+                        lagging.entrySet().stream()
+                                .map(voter -> voter.getKey() + " " + voter.getValue())
+                                .collect(
+                                        Collectors.joining(
+                                                "; ",
+                                                "",
+                                                "; clients would have to wait for that replay")));
     }
 
     private Optional<String> objection(String node) {

@@ -28,6 +28,9 @@ public enum Veto {
     NO_CANDIDATE("no standby is eligible for promotion"),
     BEST_NOT_PROMOTABLE("the standby with the most WAL cannot be promoted"),
     CANDIDATE_LOST("the chosen candidate cannot be reached"),
+    PROMOTION_SLOW("the candidate's promotion is still in progress"),
+    WAITING_FOR_PRIMARY("no other standby could acknowledge the commits of a promoted one"),
+    WAITING_FOR_REPLAY("a standby must first replay the WAL that it has received"),
     NOT_ADOPTABLE("the cluster cannot be adopted in its current state"),
     ETCD_BEHIND(
             "etcd has lost data that the nodes have on record, so there is no failover if the primary dies"),

@@ -21,8 +21,7 @@ public final class DuplicateStandbys {
 
     /**
      * How long a duplicate must persist before the alert is raised. A WAL sender that has lost its
-     * standby remains until {@code wal_sender_timeout} expires, and resembles a duplicate in the
-     * meantime.
+     * standby remains until the decider terminates it, and resembles a duplicate in the meantime.
      */
     private static final Duration ALERT_AFTER = Duration.ofSeconds(10);
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,14 +130,18 @@ public final class JournalStore {
      */
     public void removeFromRecloneLists(String node) {
         Epoch sealed = topology().map(Topology::epoch).orElse(Epoch.NONE);
-        for (EpochRecord record : epochs()) {
-            if (record.epoch().compareTo(sealed) <= 0 && record.toReclone().contains(node)) {
-                keys.commit(
-                        change(
-                                Key.epoch(cluster, record.epoch()),
-                                record.withoutNodeToReclone(node)));
-            }
-        }
+        changesToUnlist(node, epoch -> epoch.compareTo(sealed) <= 0).forEach(keys::commit);
+    }
+
+    private List<Change<EpochRecord>> changesToUnlist(String node, Predicate<Epoch> which) {
+        return epochs().stream()
+                .filter(record -> which.test(record.epoch()) && record.toReclone().contains(node))
+                .map(
+                        record ->
+                                change(
+                                        Key.epoch(cluster, record.epoch()),
+                                        record.withoutNodeToReclone(node)))
+                .toList();
     }
 
     /**
@@ -194,7 +199,8 @@ public final class JournalStore {
     /**
      * Seals an epoch (step 9), which makes the decision final. One transaction writes the epoch's
      * topology, the finished journal, the epoch's record, and the hold that prevents a second
-     * automatic failover. An existing hold that lasts longer is kept.
+     * automatic failover. An existing hold that lasts longer is kept. The primary now defines the
+     * WAL history, so it is also removed from the re-clone lists of earlier epochs (I13).
      */
     public void seal(
             Topology topology, Journal journal, EpochRecord.Outcome outcome, @Nullable Hold hold) {
@@ -202,6 +208,9 @@ public final class JournalStore {
         changes.add(change(Key.topology(cluster), topology));
         changes.add(journalChange(journal));
         changes.add(records.change(journal, outcome));
+        changes.addAll(
+                changesToUnlist(
+                        topology.primary(), epoch -> epoch.compareTo(topology.epoch()) < 0));
         if (hold != null && requests.hold().filter(known -> outlasts(known, hold)).isEmpty()) {
             changes.add(change(Key.hold(cluster), hold));
         }

@@ -10,7 +10,10 @@ import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.parameters.ParameterMaintenance;
 import io.pgbaton.coordinator.readiness.ReadinessWatch;
+import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.events.NodeState;
+import java.time.Duration;
 import java.util.Set;
 
 /**
@@ -27,6 +30,8 @@ public final class ClusterMaintenance implements AutoCloseable {
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final ParameterMaintenance parameters;
     private final LocalTopologies localTopologies;
+    private final RecoveryContext context;
+    private final SilentWalsenders walsenders = new SilentWalsenders(System::nanoTime);
 
     public ClusterMaintenance(
             DeciderContext decider,
@@ -35,6 +40,7 @@ public final class ClusterMaintenance implements AutoCloseable {
             ReadinessWatch readiness) {
         this.decider = decider;
         this.book = book;
+        this.context = context;
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
         this.restarts = new RejoinRestarts(context);
         this.limitRestarts =
@@ -72,6 +78,18 @@ public final class ClusterMaintenance implements AutoCloseable {
      */
     public void restartBlockedStandbys(Evidence evidence, boolean recovering) {
         limitRestarts.restartBlockedStandbys(evidence, recovering);
+    }
+
+    /** Terminates the primary's walsenders whose standbys are silent, whatever the verdict. */
+    public void endSilentStreams(Topology topology, Evidence evidence) {
+        NodeAccess access = context.access(new Promise(topology.epoch(), book.token()));
+        for (NodeState.Sender sender :
+                walsenders.find(context.spec(), topology.primary(), evidence)) {
+            tasks.runInBackground(
+                    "walsender-" + sender.name(),
+                    Duration.ofSeconds(1),
+                    () -> SilentWalsenders.terminate(access, topology.primary(), sender));
+        }
     }
 
     /** Fences every node other than the primary that accepts writes, whatever the verdict. */

@@ -22,6 +22,9 @@ final class InPlaceRestart {
     /** How long a primary whose pod is replaced may be convicted, which includes its shutdown. */
     static final Duration POD_REPLACEMENT = Duration.ofMinutes(2);
 
+    /** How long a restart that makes progress may prevent a failover. */
+    static final Duration LONGEST = Duration.ofMinutes(10);
+
     /** pgbaton-hand-over recognizes the hold by this name. */
     static final String AUTHOR = "pgbaton restart";
 
@@ -44,6 +47,30 @@ final class InPlaceRestart {
                         "%s is restarted in place for %s".formatted(primary, request.author()),
                         now,
                         now.plus(context.restart().maxDuration()).plus(STARTUP)));
+    }
+
+    /**
+     * Keeps the hold from expiring, because the restart is making progress.
+     *
+     * @return false if the hold has ended, or may last no longer
+     */
+    boolean extend() {
+        Instant now = context.clock().instant();
+        Hold hold =
+                requests.holdInForce(now).filter(held -> held.author().equals(AUTHOR)).orElse(null);
+        if (hold == null || now.isAfter(hold.since().plus(LONGEST))) {
+            return false;
+        }
+        if (!hold.isActiveAt(now.plus(STARTUP))) {
+            requests.hold(
+                    new Hold(
+                            hold.kind(),
+                            AUTHOR,
+                            hold.reason(),
+                            hold.since(),
+                            now.plus(STARTUP.multipliedBy(2))));
+        }
+        return true;
     }
 
     boolean isHolding() {

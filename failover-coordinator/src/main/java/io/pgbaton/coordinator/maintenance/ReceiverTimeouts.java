@@ -6,16 +6,21 @@ import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.domain.Timers;
+import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.NodeAccess;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
  * Limits the short {@code wal_receiver_timeout} of postgresql.conf to standbys. On a primary it
  * would apply to logical subscriptions, and end them whenever their publisher is busy
- * (docs/decisions/0146). Thread-safe.
+ * (docs/design/decisions/0146). A standby that lags in replay also gets the long timeout, because
+ * it could not reconnect after a stall [T15]. Thread-safe.
  */
 final class ReceiverTimeouts {
 
@@ -29,11 +34,33 @@ final class ReceiverTimeouts {
             """
                     .formatted(SETTING);
 
-    /** The epoch in which each node was last found with the value for its role. */
-    private final Map<String, Epoch> checked = new ConcurrentHashMap<>();
+    /** How long a standby keeps the long timeout after it has caught up. */
+    private static final Duration KEPT = Duration.ofSeconds(10);
 
-    boolean isDue(String node, Epoch epoch) {
-        return !epoch.equals(checked.get(node));
+    private record Checked(Epoch epoch, boolean lagging) {}
+
+    /** The state for which each node was last found with the right value. */
+    private final Map<String, Checked> checked = new ConcurrentHashMap<>();
+
+    private final Timers since;
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    ReceiverTimeouts(LongSupplier nanos) {
+        this.since = new Timers(nanos);
+    }
+
+    /** Returns whether a standby lags in replay, or did so recently. */
+    boolean isLagging(String node, Evidence evidence) {
+        if (evidence.backlog(node).isPresent()) {
+            since.postpone(node, KEPT);
+        }
+        return !since.isDue(node);
+    }
+
+    boolean isDue(String node, Epoch epoch, boolean lagging) {
+        return !new Checked(epoch, lagging).equals(checked.get(node));
     }
 
     /** Makes a node due again, because it may return with a copy of the primary's settings. */
@@ -42,25 +69,25 @@ final class ReceiverTimeouts {
     }
 
     /**
-     * Sets PostgreSQL's default on a primary, and removes it from a standby. A value that an
-     * operator has set with {@code ALTER SYSTEM} is kept.
+     * Sets PostgreSQL's default on a primary or a lagging standby, and removes it from any other. A
+     * value that an operator has set with {@code ALTER SYSTEM} is kept.
      *
      * @return false if the change is still outstanding, also for lack of the grant
      */
-    boolean apply(NodeAccess access, String node) {
+    boolean apply(NodeAccess access, String node, boolean lagging) {
         try {
             Rows state;
             try (Session session = access.openUnlocked(node)) {
                 state = session.query(STATE, access.timing().step());
             }
-            boolean standby = "t".equals(state.get(0, "standby"));
+            boolean brief = "t".equals(state.get(0, "standby")) && !lagging;
             String written = state.get(0, "written");
             boolean due =
-                    standby ? Parameters.PRIMARY_RECEIVER_TIMEOUT.equals(written) : written == null;
-            if (due && !("t".equals(state.get(0, "granted")) && write(access, node, standby))) {
+                    brief ? Parameters.PRIMARY_RECEIVER_TIMEOUT.equals(written) : written == null;
+            if (due && !("t".equals(state.get(0, "granted")) && write(access, node, brief))) {
                 return false;
             }
-            checked.put(node, access.promise().epoch());
+            checked.put(node, new Checked(access.promise().epoch(), lagging));
             return true;
         } catch (NodeException e) {
             LOG.debugf("wal_receiver_timeout not checked node=%s cause=%s", node, e.getMessage());
@@ -68,14 +95,14 @@ final class ReceiverTimeouts {
         }
     }
 
-    private static boolean write(NodeAccess access, String node, boolean standby)
+    private static boolean write(NodeAccess access, String node, boolean brief)
             throws NodeException {
         Optional<ControlSession> free = access.openControlIfFree(node);
         if (free.isEmpty()) {
             return false;
         }
         try (ControlSession control = free.get()) {
-            if (standby) {
+            if (brief) {
                 control.reset(SETTING);
             } else {
                 control.set(SETTING, Parameters.PRIMARY_RECEIVER_TIMEOUT);

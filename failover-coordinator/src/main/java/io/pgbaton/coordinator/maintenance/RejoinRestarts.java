@@ -170,7 +170,7 @@ final class RejoinRestarts {
         Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
                 .raise(
                         Severity.WARNING,
-                        "%s %s (%s): stop its PostgreSQL, run pgbaton node prepare --node %s --data DIRECTORY%s on that host, and start PostgreSQL again"
+                        "%s %s (%s): unless pgbaton node prepare is already running on that host, stop PostgreSQL there, run pgbaton node prepare --node %s --data DIRECTORY%s, and start PostgreSQL again"
                                 .formatted(node, ill.told, why, node, ill.option));
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Change;
@@ -28,6 +29,7 @@ final class RejoinedNodes {
     private final Store store;
     private final RecoveryContext context;
     private Set<String> known = Set.of();
+    private Epoch epoch = Epoch.NONE;
     private volatile boolean untold;
 
     RejoinedNodes(Store store, RecoveryContext context) {
@@ -44,9 +46,11 @@ final class RejoinedNodes {
         Set<String> onTheLine = new TreeSet<>(following);
         onTheLine.add(topology.primary());
         Set<String> arrived = new TreeSet<>(onTheLine);
-        if (!untold) {
+        // A recovery may have listed nodes that were streaming both before and after it.
+        if (!untold && epoch.equals(topology.epoch())) {
             arrived.removeAll(known);
         }
+        epoch = topology.epoch();
         known = onTheLine;
         if (arrived.isEmpty()) {
             return;

@@ -17,7 +17,7 @@ import org.jboss.logging.Logger;
 /**
  * Makes streaming standbys use the replication role and password file of the cluster file, after
  * those have changed (docs/decisions/0135). A stream is interrupted only if the standby has just
- * logged in to the primary with the new values. Also adds the sender timeout to the {@code
+ * logged in to the primary with the new values. Also updates the timeouts in the {@code
  * primary_conninfo} of an earlier release. Thread-safe.
  */
 final class ReplicationLoginChange {
@@ -39,7 +39,7 @@ final class ReplicationLoginChange {
         try {
             String found = readConninfo(access, node);
             boolean sameLogin = Conninfo.withLogin(found, login).equals(found);
-            if ((sameLogin && Conninfo.withSenderTimeout(found, login).equals(found))
+            if ((sameLogin && Conninfo.withTimeouts(found, login).equals(found))
                     || ((sameLogin || canLogIn(access, node, topology.primary()))
                             && update.setLogin(access, node, topology))) {
                 confirmed.put(node, login);

@@ -40,12 +40,12 @@ final class RestartRuns {
      * none has been started.
      */
     Optional<Ended> startOrPoll(NodeRestart restart, ClusterSpec.Node node) {
-        return runs.computeIfAbsent(node.name(), name -> launch(restart, node)).ended;
+        return runs.computeIfAbsent(node.name(), name -> launch(restart, node, () -> {})).ended;
     }
 
-    /** Starts a restart of the node. */
-    void start(NodeRestart restart, ClusterSpec.Node node) {
-        runs.put(node.name(), launch(restart, node));
+    /** Starts a restart of the node, whose thread runs another task first. */
+    void start(NodeRestart restart, ClusterSpec.Node node, Runnable before) {
+        runs.put(node.name(), launch(restart, node, before));
     }
 
     /** Returns the result of a node's restart, or empty if it is running or was not started. */
@@ -63,12 +63,13 @@ final class RestartRuns {
         runs.remove(node);
     }
 
-    private static Run launch(NodeRestart restart, ClusterSpec.Node node) {
+    private static Run launch(NodeRestart restart, ClusterSpec.Node node, Runnable before) {
         Run run = new Run();
         Thread.ofVirtual()
                 .name("rolling-restart-" + node.name())
                 .start(
                         () -> {
+                            before.run();
                             Optional<String> trouble = restart.run(node);
                             LOG.infof(
                                     "restart attempted for a rolling restart node=%s error=%s",

@@ -1,6 +1,8 @@
 package io.pgbaton.coordinator.maintenance;
 
 import io.pgbaton.cluster.domain.Hold;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
@@ -9,6 +11,8 @@ import io.pgbaton.cluster.domain.request.RestartRequest.Step;
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
+import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.restart.NextStart;
@@ -18,6 +22,7 @@ import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +48,7 @@ public final class RollingRestarts {
     private static final Logger LOG = Logger.getLogger(RollingRestarts.class);
 
     /**
-     * How long a node may take to catch up and become a voter again, in addition to the restart
+     * How long a node may show no progress before it is a voter again, in addition to the restart
      * command's own timeout.
      */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -51,16 +56,25 @@ public final class RollingRestarts {
     /** How long a request waits for changed parameters to be applied and observed. */
     private static final Duration PARAMETER_WAIT = Duration.ofSeconds(20);
 
+    private static final Duration CHECKPOINT = Duration.ofMinutes(1);
+
     private final RecoveryContext context;
     private final JournalStore book;
     private final InPlaceRestart inPlace;
     private final RestartRuns runs = new RestartRuns();
     private final RemainingNodesCheck remaining;
+    private final NodeActivity activity;
 
-    public RollingRestarts(RecoveryContext context, JournalStore book) {
+    /** When the node whose turn it is was last seen stopping, rejoining, starting or replaying. */
+    private Instant progressed = Instant.EPOCH;
+
+    private Lsn replayed = Lsn.ZERO;
+
+    public RollingRestarts(RecoveryContext context, JournalStore book, NodeActivity activity) {
         this(
                 context,
                 book,
+                activity,
                 () ->
                         new NextStartReader(context.dialer(), context.spec(), context.routes())
                                 .readAll(book.topology().orElseThrow().primary()));
@@ -69,9 +83,11 @@ public final class RollingRestarts {
     RollingRestarts(
             RecoveryContext context,
             JournalStore book,
+            NodeActivity activity,
             Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
         this.context = context;
         this.book = book;
+        this.activity = activity;
         this.remaining = new RemainingNodesCheck(reader, context.clock(), this::end);
         this.inPlace = new InPlaceRestart(book.requests(), context);
     }
@@ -95,6 +111,11 @@ public final class RollingRestarts {
             return;
         }
         RestartStep stop = request.current().orElseThrow();
+        Lsn position = plan.replayedWhileBehind(stop.node()).orElse(replayed);
+        if (activity.isWorking(stop.node()) || !position.equals(replayed)) {
+            progressed = now();
+        }
+        replayed = position;
         if (stop.step() == Step.WAITS) {
             startNodeWhenReady(request, stop, judgement, plan);
         } else if (stop.moves()) {
@@ -112,6 +133,11 @@ public final class RollingRestarts {
      */
     public void releaseIfPrimaryFailed(Topology topology, Judgement judgement) {
         if (!inPlace.isHolding()) {
+            return;
+        }
+        if (judgement.verdict() instanceof Verdict.Dead
+                && activity.isWorking(topology.primary())
+                && inPlace.extend()) {
             return;
         }
         inPlace.failure(judgement.verdict(), runs.result(topology.primary()))
@@ -142,6 +168,7 @@ public final class RollingRestarts {
         // A successor of the decider only waits: a second restart would disconnect clients again.
         Optional<RestartRuns.Ended> ended = runs.result(node);
         if (runs.wasStarted(node) && ended.isEmpty()) {
+            inPlace.extend();
             return;
         }
         Optional<String> trouble = ended.flatMap(RestartRuns.Ended::trouble);
@@ -258,11 +285,29 @@ public final class RollingRestarts {
                 book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
                 if (stop.inPlace()) {
                     inPlace.hold(request, stop.node());
-                    runs.start(context.restart(), context.spec().nodeOrThrow(stop.node()));
+                    runs.start(
+                            context.restart(),
+                            context.spec().nodeOrThrow(stop.node()),
+                            () -> checkpoint(plan.topology()));
                 }
             }
         } else if (now().isAfter(RemainingNodesCheck.lastStep(request).plus(PATIENCE))) {
             end(request, State.STOPPED, unwell.get());
+        }
+    }
+
+    /**
+     * Writes a checkpoint on the primary, so that clients need not wait for one at its shutdown.
+     */
+    private void checkpoint(Topology topology) {
+        try (Session session =
+                context.access(new Promise(topology.epoch(), book.token()))
+                        .openUnlocked(topology.primary())) {
+            session.query("checkpoint", CHECKPOINT);
+        } catch (NodeException e) {
+            LOG.warnf(
+                    "checkpoint before the restart failed node=%s cause=%s",
+                    topology.primary(), e.getMessage());
         }
     }
 
@@ -312,10 +357,8 @@ public final class RollingRestarts {
                                             .withForce(request.force()))
                     .ifPresent(book.requests()::storeResult);
         } else if (!last.get().hasEnded()) {
-            waitOrStop(
-                    request,
-                    stop,
-                    "the switchover away from " + stop.node() + " did not finish in time");
+            // The switchover has its own limits.
+            progressed = now();
         } else if (last.get().state() != SwitchoverRequest.State.DONE) {
             end(
                     request,
@@ -354,7 +397,7 @@ public final class RollingRestarts {
     private void waitOrStop(RestartRequest request, RestartStep stop, String otherwise) {
         Duration bound = PATIENCE.plus(context.restart().maxDuration());
         Instant since = stop.since() == null ? request.asked() : stop.since();
-        if (now().isAfter(since.plus(bound))) {
+        if (now().isAfter(since.plus(bound)) && now().isAfter(progressed.plus(bound))) {
             end(request, State.STOPPED, otherwise);
         }
     }

@@ -72,7 +72,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
-    private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts();
+    private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts(System::nanoTime);
     private final NodeDialer dialer;
     private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
@@ -159,7 +159,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                                         node.name()));
             }
         }
-        maintainReceiverTimeouts(promise, topology.primary(), following);
+        maintainReceiverTimeouts(promise, topology.primary(), following, evidence);
         Set<String> heldOnLine = held.notDiverged(topology.epoch());
         heldOnLine.forEach(book::removeFromRecloneLists);
         left.keySet().removeAll(heldOnLine);
@@ -197,12 +197,14 @@ public final class StreamingMaintenance implements AutoCloseable {
         rule.advanceRuleChange(book, topology, evidence, following);
     }
 
-    private void maintainReceiverTimeouts(Promise promise, String primary, Set<String> following) {
+    private void maintainReceiverTimeouts(
+            Promise promise, String primary, Set<String> following, Evidence evidence) {
         for (ClusterSpec.Node node : context.spec().nodes()) {
             String name = node.name();
+            boolean lagging = receiverTimeouts.isLagging(name, evidence);
             if (!name.equals(primary) && !following.contains(name)) {
                 receiverTimeouts.forget(name);
-            } else if (receiverTimeouts.isDue(name, promise.epoch())) {
+            } else if (receiverTimeouts.isDue(name, promise.epoch(), lagging)) {
                 chores.retryInBackground(
                         "receiver-timeout-" + name,
                         AGAIN,
@@ -211,7 +213,8 @@ public final class StreamingMaintenance implements AutoCloseable {
                                 receiverTimeouts.apply(
                                         context.withDialer(LoginLimit.shared().limiting(dialer))
                                                 .access(promise),
-                                        name));
+                                        name,
+                                        lagging));
             }
         }
     }

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for the pools to pause before Patroni is asked for a switchover. pgbaton has no right to
@@ -30,47 +29,35 @@ final class PatroniDrain {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final @Nullable DrainPlan plan;
+    private final DrainPlan plan;
 
     PatroniDrain(DeciderContext decider, RecoveryContext context, SwitchoverRequest request) {
-        SwitchoverRequest.Drain options = request.drain();
+
         this.decider = decider;
         this.context = context;
         this.plan =
-                options == null
-                        ? null
-                        : DrainPlan.of(
-                                        options,
-                                        context.timing().switchover(),
-                                        context.spec(),
-                                        decider.pools().reachabilityByPool())
-                                .onlyWhilePaused();
+                decider.drainPlan(context.spec(), context.spec().drain().optionsFor(request))
+                        .onlyWhilePaused();
     }
 
-    /**
-     * Returns the pre-flight report with an added line for the request's drain options, if it has
-     * any.
-     */
+    /** Returns the pre-flight report with a line on the wait for transactions. */
     SwitchoverReport withDrainOptions(SwitchoverReport report) {
-        return plan == null ? report : report.with(plan.check());
+        return report.with(plan.check());
     }
 
     /** Waits until the pools are paused, so that the switchover may be requested from Patroni. */
     void await(PoolPauses.PauseWatch look, Epoch epoch, NodeAddress leader)
             throws SwitchoverAborted {
-        Duration pause = plan == null ? context.timing().switchover() : plan.pause();
+
         Set<String> missing =
-                look.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(pause));
+                look.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(plan.pause()));
         // The lease may have expired during the wait (I1).
         context.guard().check(context.timing().step());
-        if (missing.isEmpty() || (plan != null && plan.terminate() && areQueuingClients(missing))) {
+        if (missing.isEmpty() || (plan.terminate() && areQueuingClients(missing))) {
             return;
         }
         throw new SwitchoverAborted(
-                PoolPauses.notPausedMessage(
-                        missing,
-                        transactions(leader),
-                        plan == null ? DrainPlan.ADVICE : plan.advice()));
+                PoolPauses.notPausedMessage(missing, transactions(leader), plan.advice()));
     }
 
     /**

@@ -55,7 +55,7 @@ public final class ConninfoUpdate {
 
     /**
      * Sets the role and password file with which a standby connects to the primary to those of the
-     * cluster file, and adds the sender timeout if it is missing.
+     * cluster file, and updates the timeouts of an earlier release.
      *
      * @return false if the change is still outstanding
      */
@@ -66,7 +66,7 @@ public final class ConninfoUpdate {
                 access,
                 node,
                 topology,
-                found -> Conninfo.withSenderTimeout(Conninfo.withLogin(found, login), login));
+                found -> Conninfo.withTimeouts(Conninfo.withLogin(found, login), login));
     }
 
     /** Computes a standby's new {@code primary_conninfo} from the current one. */

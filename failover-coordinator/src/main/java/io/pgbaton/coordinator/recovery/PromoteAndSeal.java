@@ -10,6 +10,7 @@ import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.WalPosition;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.HigherPromiseException;
 import io.pgbaton.connect.node.NodeException;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Recovery steps 6 to 9 (arm, promote, repoint, seal), which follow the choice of a candidate. Run
@@ -127,8 +129,14 @@ public final class PromoteAndSeal {
                 // Pausing replay fails while a promotion is in progress, so wait for the
                 // timeline switch. Then arm again: the promotion may have been sent before the node
                 // was armed.
-                int timeline = promotion.awaitSwitch(control, fork);
-                return continueAlreadyPromoted(journal, control, timeline, revocation);
+                OptionalInt timeline = promotion.awaitSwitch(control, fork);
+                if (timeline.isPresent()) {
+                    return continueAlreadyPromoted(
+                            journal, control, timeline.getAsInt(), revocation);
+                }
+                if (Promotion.isOngoing(e)) {
+                    return stillPromoting(journal);
+                }
             }
             throw e;
         }
@@ -188,7 +196,11 @@ public final class PromoteAndSeal {
         RepointPreparation preparation =
                 RepointPreparation.startAll(
                         access, candidate.rule(), revocation.revoked().values());
-        int timeline = promotion.awaitSwitch(standby.control(), candidate.fork());
+        OptionalInt switched = promotion.awaitSwitch(standby.control(), candidate.fork());
+        if (switched.isEmpty()) {
+            return stillPromoting(journal);
+        }
+        int timeline = switched.getAsInt();
         times.recordStepEnd("promote", "timeline " + timeline);
         return repointAndSeal(
                 journal,
@@ -324,6 +336,16 @@ public final class PromoteAndSeal {
             throw new IllegalStateException("epoch " + journal.epoch() + " has no candidate");
         }
         return candidate;
+    }
+
+    private Outcome stillPromoting(Journal journal) {
+        return leaveJournalOpen(
+                journal,
+                Veto.PROMOTION_SLOW,
+                "the promotion of %s is still in progress, and may take up to %s (failover.promotionTimeout)"
+                        .formatted(
+                                candidate(journal).node(),
+                                Quantity.format(context.spec().failover().promotionTimeout())));
     }
 
     private Outcome lost(Journal journal, NodeException e) {

@@ -7,6 +7,7 @@ import io.pgbaton.connect.node.FileSettings;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
+import java.util.OptionalInt;
 
 /**
  * Recovery step 7: checks the preconditions and promotes the candidate in one statement, then polls
@@ -78,8 +79,11 @@ final class Promotion {
         }
     }
 
-    /** Waits for the timeline switch, and returns the node's new timeline. */
-    int awaitSwitch(ControlSession control, Fork fork) throws NodeException {
+    /**
+     * Waits for the timeline switch, and returns the node's new timeline. Returns empty if the node
+     * responds, but has not switched within one step's time.
+     */
+    OptionalInt awaitSwitch(ControlSession control, Fork fork) throws NodeException {
         int[] timeline = new int[1];
         boolean switched =
                 Poll.within(access.timing().promote())
@@ -90,13 +94,13 @@ final class Promotion {
                                     }
                                     return timeline[0] > fork.timeline();
                                 });
-        if (!switched) {
-            throw new NodeException(
-                    NodeException.Kind.SILENT,
-                    null,
-                    control.address()
-                            + " was not seen on a new timeline before the promotion timed out");
-        }
-        return timeline[0];
+        return switched ? OptionalInt.of(timeline[0]) : OptionalInt.empty();
+    }
+
+    /**
+     * Returns whether a failure is the error with which replay cannot be paused during a promotion.
+     */
+    static boolean isOngoing(NodeException failure) {
+        return "55000".equals(failure.sqlState());
     }
 }

@@ -10,6 +10,7 @@ import io.pgbaton.cluster.store.Change;
 import io.pgbaton.coordinator.domain.AbandonedEpochs;
 import io.pgbaton.coordinator.domain.Branches;
 import io.pgbaton.coordinator.domain.CandidateChoice;
+import io.pgbaton.coordinator.domain.FailoverDelay;
 import io.pgbaton.coordinator.domain.Mandate;
 import io.pgbaton.coordinator.domain.Quorum;
 import io.pgbaton.coordinator.domain.Revoked;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +49,21 @@ public final class Recovery {
     private final RecoveryContext context;
     private final JournalStore book;
     private final StepTimes times;
+    private final boolean waitsForPrimary;
 
     /** Creates one run of a recovery, which executes on the calling thread. */
     public Recovery(RecoveryContext context, JournalStore book) {
+        this(context, book, false);
+    }
+
+    /**
+     * Creates one run of a recovery that may wait for the old primary.
+     *
+     * @param waitsForPrimary whether an automatic failover refuses to promote a standby whose
+     *     commits no other could acknowledge
+     */
+    public Recovery(RecoveryContext context, JournalStore book, boolean waitsForPrimary) {
+        this.waitsForPrimary = waitsForPrimary;
         this.context = context;
         this.book = book;
         this.times = new StepTimes(context.clock());
@@ -170,6 +184,15 @@ public final class Recovery {
             NodeAccess access, Journal journal, ParallelRevocation revocation, EarlyFence fence) {
         List<QuorumRule> all = Quorum.rules(topology(), book.epochs());
         Mandate mandate = mandate(journal);
+        // Once a candidate is on record, the old primary can no longer simply return.
+        boolean needsVoter =
+                waitsForPrimary
+                        && mandate.equals(Mandate.AUTOMATIC)
+                        && Quorum.unsealed(topology(), book.epochs()).isEmpty();
+        Predicate<Set<String>> hasVoter =
+                nodes ->
+                        !needsVoter
+                                || FailoverDelay.restoresWrites(context.spec(), topology(), nodes);
         if (all.stream().anyMatch(rule -> rule.voters().contains(journal.oldPrimary()))) {
             // Revoke the old primary too: it may have become a standby of the candidate whose
             // rule lists it (H5).
@@ -178,7 +201,7 @@ public final class Recovery {
         revocation.revokeAll(
                 access,
                 context.nodesWithout(journal.oldPrimary()),
-                nodes -> hasEnoughRevoked(mandate, all, nodes));
+                hasVoter.and(nodes -> hasEnoughRevoked(mandate, all, nodes)));
         times.recordStepEnd("revoke", "revoked " + revocation.revoked().keySet());
         List<Revoked> revoked = revocation.revoked().values().stream().map(Standby::facts).toList();
         List<QuorumRule> rules =
@@ -197,6 +220,10 @@ public final class Recovery {
                         mandate.waivesNoVoters()
                                 ? new Branches(context.spec(), topology(), book.epochs())::of
                                 : Branches.Check.NONE);
+        if (choice instanceof CandidateChoice.Outcome.Chosen
+                && !hasVoter.test(revocation.revoked().keySet())) {
+            choice = new CandidateChoice.Outcome.Refused(Veto.WAITING_FOR_PRIMARY, Map.of());
+        }
         return switch (choice) {
             case CandidateChoice.Outcome.Chosen(Journal.Candidate candidate) ->
                     new PromoteAndSeal(context, book, times, access)

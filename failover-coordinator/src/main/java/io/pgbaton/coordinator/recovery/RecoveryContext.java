@@ -10,6 +10,8 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.recovery.host.CommandRestart;
+import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import io.pgbaton.events.RecoveryAborted;
 import io.pgbaton.events.RecoveryAdvanced;
@@ -58,7 +60,14 @@ public record RecoveryContext(
             Timing timing,
             EventSink events,
             Clock clock) {
-        this(spec, dialer, guard, timing, events, clock, NodeRestart.usingCommand(spec.restart()));
+        this(
+                spec,
+                dialer,
+                guard,
+                timing,
+                events,
+                clock,
+                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED));
     }
 
     /**

@@ -39,7 +39,7 @@ public final class OperatorRequests {
             Refusals refusals,
             LongSupplier nanos) {
         this.failovers = new ForcedFailovers(decider, context, book);
-        this.restarts = new RollingRestarts(context, book);
+        this.restarts = new RollingRestarts(context, book, decider::activityOf);
         this.policy = new PolicySwitchovers(context, book, decider.fleet(), refusals, nanos);
         this.switchovers = new Switchovers(decider, context, book, pauses, readiness, nanos);
     }

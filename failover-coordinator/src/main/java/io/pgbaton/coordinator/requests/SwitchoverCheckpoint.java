@@ -22,7 +22,7 @@ final class SwitchoverCheckpoint {
 
     private static final Logger LOG = Logger.getLogger(SwitchoverCheckpoint.class);
 
-    /** The longest wait for both checkpoints. The command waits two minutes for a switchover. */
+    /** The longest wait for both checkpoints. */
     static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The wait after which the requester is shown that the request has been picked up. */

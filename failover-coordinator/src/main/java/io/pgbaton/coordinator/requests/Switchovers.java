@@ -26,10 +26,10 @@ import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.StorageCheck;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
-import io.pgbaton.coordinator.recovery.switchover.RequestedDrain;
 import io.pgbaton.coordinator.recovery.switchover.Switchover;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
 import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
+import io.pgbaton.coordinator.recovery.switchover.TransactionWait;
 import io.pgbaton.events.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,7 +154,7 @@ final class Switchovers {
      * previous decider began.
      */
     private void resumeWait(SwitchoverRequest request, Topology topology) throws NodeException {
-        if (wait != null && !wait.isFor(request, topology)) {
+        if (wait != null && !wait.isFor(request.id(), topology)) {
             wait = null;
         }
         SwitchoverRequest.Drain options = request.drain();
@@ -229,18 +229,9 @@ final class Switchovers {
         if (request.dryRun() && healthy) {
             report = new UnloggedTables(context, topology.primary()).addTo(report);
         }
-        SwitchoverRequest.Drain options = request.drain();
         DrainPlan plan =
-                options == null
-                        ? null
-                        : DrainPlan.of(
-                                options,
-                                context.timing().switchover(),
-                                context.spec(),
-                                decider.pools().reachabilityByPool());
-        if (plan != null) {
-            report = report.with(plan.check());
-        }
+                decider.drainPlan(context.spec(), context.spec().drain().optionsFor(request));
+        report = report.with(plan.check());
         if (answers.completeIfDryRunOrFailed(request, topology.epoch(), report)) {
             return Optional.empty();
         }
@@ -251,11 +242,12 @@ final class Switchovers {
         }
         RecoveryContext paced = context.pacedFor(evidence);
         try {
+            // The long wait needs new connections, which a primary that is not healthy may reject.
             Optional<TransactionDrain> drain =
-                    plan == null
-                            ? Optional.of(TransactionDrain.defaultDrain(paced))
+                    !healthy && request.drain() == null
+                            ? Optional.of(new TransactionDrain(paced, plan, null))
                             : advanceDrain(request, report, topology, plan)
-                                    .map(start -> new RequestedDrain(paced, plan, start));
+                                    .map(start -> new TransactionDrain(paced, plan, start));
             if (drain.isEmpty()) {
                 return Optional.empty();
             }
@@ -315,14 +307,17 @@ final class Switchovers {
             waiting = startWait(request, topology, plan.timeout());
             wait = waiting;
             if (waiting.shouldKeepWaiting()) {
-                book.requests().storeResult(request.waitingForTransactions(report));
+                // The stored limits show the requester and a successor how long the request may
+                // wait.
+                book.requests()
+                        .storeResult(
+                                request.withDrainOptions(context.spec().drain().optionsFor(request))
+                                        .waitingForTransactions(report));
                 return Optional.empty();
             }
         }
-        Optional<String> blocking =
-                plan.terminate() ? Optional.empty() : waiting.describeBlockers();
-        if (blocking.isPresent()) {
-            throw new SwitchoverAborted(blocking.get() + "; " + DrainPlan.ADVICE);
+        if (!plan.terminate()) {
+            waiting.requireEnded();
         }
         return Optional.of(waiting.startTime());
     }

@@ -6,7 +6,6 @@ import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.domain.site.Baton;
@@ -15,15 +14,19 @@ import io.pgbaton.coordinator.domain.site.SiteNodeState;
 import io.pgbaton.coordinator.domain.site.SiteSnapshot;
 import io.pgbaton.coordinator.domain.verdict.Judge;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.switchover.Handover;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The active site's part of a planned site switchover: answers the standby site's request, and
@@ -33,16 +36,10 @@ final class ActiveSiteHandover {
     private static final Logger LOG = Logger.getLogger(ActiveSiteHandover.class);
 
     /**
-     * How long an approval of a request stays valid. If the other site's pools have not paused by
-     * then, that site has aborted the switchover.
+     * How long an approval of a request stays valid, in addition to the pause limit. If the other
+     * site's pools have not paused by then, that site has aborted the switchover.
      */
     private static final Duration ANSWER_HOLDS = Duration.ofSeconds(15);
-
-    /**
-     * How long the answer to a request waits for the checkpoint. After that, the checkpoint
-     * continues in the background.
-     */
-    private static final Duration CHECKPOINT = Duration.ofSeconds(8);
 
     /** How long to wait for the baton to reach the other site. */
     private static final Duration ARRIVAL = Duration.ofMillis(1500);
@@ -65,6 +62,9 @@ final class ActiveSiteHandover {
      */
     private boolean agreed;
 
+    /** The preparation for the last approved request. */
+    private @Nullable HandoverPreparation preparation;
+
     ActiveSiteHandover(SiteContext site, OwnRestarts restarts) {
         this.site = site;
         this.restarts = restarts;
@@ -82,6 +82,9 @@ final class ActiveSiteHandover {
             return;
         }
         boolean known = request.id().equals(answered);
+        if (known && preparation != null && preparation.isRunning()) {
+            since.postpone(this, approvalHolds());
+        }
         if (known && agreed && !since.isDue(this)) {
             site.looks().pollFaster();
             if (request.paused()) {
@@ -105,9 +108,14 @@ final class ActiveSiteHandover {
             }
             answered = request.id();
             agreed = !request.dryRun() && checks.stream().allMatch(SwitchoverReport.Check::passed);
-            since.postpone(this, ANSWER_HOLDS);
-            writeAnswer(topology, request, checks, agreed);
+            since.postpone(this, approvalHolds());
+            preparation = agreed ? new HandoverPreparation(site, topology) : null;
+            writeAnswer(topology, request, checks, preparation);
         }
+    }
+
+    private Duration approvalHolds() {
+        return ANSWER_HOLDS.plus(site.spec().drain().pauseTimeout());
     }
 
     private List<SwitchoverReport.Check> checks(
@@ -118,61 +126,57 @@ final class ActiveSiteHandover {
                 .forActiveSite(request, judgement, site.recovery().restart().unavailableReason());
     }
 
-    /**
-     * Writes the answer to a request, optionally after a checkpoint. The checkpoint shortens the
-     * primary's shutdown, during which clients wait.
-     */
+    /** Writes the answer to a request in the background, after the preparation if there is one. */
     private void writeAnswer(
             Topology topology,
             SiteNote.Request request,
             List<SwitchoverReport.Check> checks,
-            boolean checkpoint) {
+            @Nullable HandoverPreparation first) {
         site.runInBackground(
                 "answer " + request.id() + request.paused(),
                 Duration.ZERO,
                 () -> {
-                    List<SwitchoverReport.Check> all = new ArrayList<>(checks);
-                    try (Session primary = site.looks().open(topology.primary())) {
-                        if (!primary.query(
-                                        "select pg_has_role('pg_checkpoint', 'usage')",
-                                        NodePoller.PATIENCE)
-                                .isTrue()) {
-                            all.add(
-                                    new SwitchoverReport.Check(
-                                            SwitchoverReport.UNKNOWN,
-                                            true,
-                                            "how long %s will take to shut down, because pgbaton may not run CHECKPOINT beforehand; to allow it, run: grant pg_checkpoint to %s"
-                                                    .formatted(
-                                                            topology.primary(),
-                                                            site.spec()
-                                                                    .credentials()
-                                                                    .control()
-                                                                    .user())));
-                        } else if (checkpoint) {
-                            primary.query("checkpoint", CHECKPOINT);
-                        }
-                    } catch (NodeException e) {
-                        all.add(
-                                new SwitchoverReport.Check(
-                                        "checkpoint", false, e.getMessage() + "; try again"));
-                    }
-                    site.looks().write(topology.primary(), new SiteNote.Answer(request.id(), all));
+                    Consumer<List<SwitchoverReport.Check>> answer =
+                            more -> {
+                                try {
+                                    site.looks()
+                                            .write(
+                                                    topology.primary(),
+                                                    new SiteNote.Answer(
+                                                            request.id(),
+                                                            Stream.concat(
+                                                                            checks.stream(),
+                                                                            more.stream())
+                                                                    .toList()));
+                                } catch (NodeException e) {
+                                    LOG.warnf(
+                                            "failed to answer the other site cause=%s",
+                                            e.getMessage());
+                                }
+                            };
+                    answer.accept(
+                            first == null
+                                    ? HandoverPreparation.checkPrivilege(site, topology)
+                                    : first.run(request.id(), answer));
                 });
     }
 
     private void begin(SiteNote.Request request, Topology topology, SiteSnapshot sight) {
         List<SwitchoverReport.Check> checks = checks(request, topology, sight);
         if (!checks.stream().allMatch(SwitchoverReport.Check::passed)) {
-            writeAnswer(topology, request, checks, false);
+            writeAnswer(topology, request, checks, null);
             return;
         }
         LOG.infof("handing over to site=%s author=%s", site.sites().other(), request.author());
         try {
-            new Handover(
-                            site.recovery().pacedFor(site.decider().evidence().snapshot()),
-                            site.book(),
-                            site.pauses())
-                    .begin(topology, site.sites().other(), request.author());
+            RecoveryContext paced = site.recovery().pacedFor(site.decider().evidence().snapshot());
+            TransactionDrain drain =
+                    new TransactionDrain(
+                            paced,
+                            site.decider().drainPlan(site.spec()),
+                            preparation == null ? null : preparation.waitedFrom());
+            new Handover(paced, site.book(), site.pauses())
+                    .begin(topology, site.sites().other(), request.author(), drain);
         } catch (SwitchoverAborted e) {
             writeAnswer(
                     topology,
@@ -180,7 +184,7 @@ final class ActiveSiteHandover {
                     List.of(
                             new SwitchoverReport.Check(
                                     "calm", false, String.valueOf(e.getMessage()))),
-                    false);
+                    null);
         }
     }
 

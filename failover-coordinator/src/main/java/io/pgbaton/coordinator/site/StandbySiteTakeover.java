@@ -47,7 +47,10 @@ final class StandbySiteTakeover {
      */
     private static final Duration ANSWER = DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
 
-    /** How long to wait for the baton while clients are paused. */
+    /**
+     * How long to wait for the baton while clients are paused, in addition to the other site's wait
+     * for transactions.
+     */
     private static final Duration BATON = Duration.ofSeconds(8);
 
     /**
@@ -164,7 +167,19 @@ final class StandbySiteTakeover {
                 askedWith = List.copyOf(checks);
             }
             Optional<SiteNote.Answer> answer = answer(order, followed, sight);
-            if (answer.isEmpty() && !late) {
+            if (answer.filter(StandbySiteTakeover::isInterim).isPresent()) {
+                if (since.timeInState(this, order.id())
+                                .compareTo(
+                                        ANSWER.plus(HandoverPreparation.CHECKPOINT)
+                                                .plus(site.spec().drain().waitTimeout()))
+                        <= 0) {
+                    if (!order.wasStarted()) {
+                        site.book().site().answer(order.preparing(answer.get().checks()));
+                    }
+                    return;
+                }
+                answer = Optional.empty();
+            } else if (answer.isEmpty() && !late) {
                 return;
             }
             checks.addAll(
@@ -186,6 +201,11 @@ final class StandbySiteTakeover {
         }
     }
 
+    private static boolean isInterim(SiteNote.Answer answer) {
+        return answer.checks().stream()
+                .anyMatch(check -> check.name().equals(HandoverPreparation.PREPARING));
+    }
+
     private void begin(SiteActivationRequest order, Topology followed, SiteSnapshot sight) {
         // Record the servers' start times, because the other site has just responded. If this
         // site later boots with a baton, it has to query the other site again.
@@ -201,7 +221,7 @@ final class StandbySiteTakeover {
             pools.await(
                     site.spec(),
                     awaiting.epoch(),
-                    Deadline.after(site.recovery().timing().switchover()));
+                    Deadline.after(site.decider().drainPlan(site.spec()).pause()));
             Notes.write(primary, request(order, false, true), NodePoller.PATIENCE);
         } catch (SwitchoverAborted | NodeException e) {
             giveUp(String.valueOf(e.getMessage()), followed);
@@ -226,7 +246,9 @@ final class StandbySiteTakeover {
                         .collect(Collectors.joining("; "));
         if (!refused.isEmpty()) {
             giveUp(refused, followed);
-        } else if (since.track(Journal.AWAITING, open.epoch()).compareTo(BATON) > 0) {
+        } else if (since.track(Journal.AWAITING, open.epoch())
+                        .compareTo(BATON.plus(site.decider().drainPlan(site.spec()).pause()))
+                > 0) {
             giveUp(
                     "site %s did not hand over in time; if it hands over later, this site will still become active"
                             .formatted(site.sites().other()),

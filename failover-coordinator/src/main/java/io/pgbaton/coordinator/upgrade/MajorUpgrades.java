@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.upgrade;
 
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade.State;
@@ -13,6 +14,7 @@ import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.DisturbanceWait;
+import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.Timers;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.Deadline;
@@ -20,6 +22,8 @@ import io.pgbaton.coordinator.recovery.Outcome;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
+import io.pgbaton.coordinator.recovery.switchover.TransactionWait;
 import io.pgbaton.operations.upgrade.RowComparison;
 import io.pgbaton.operations.upgrade.SideDatabases;
 import io.pgbaton.operations.upgrade.SideReplication;
@@ -78,6 +82,7 @@ public final class MajorUpgrades {
     private final InactiveSideWatch watch;
     private final InactiveSideNodes nodes;
     private @Nullable Work work;
+    private @Nullable TransactionWait wait;
     private final DisturbanceWait disturbance;
 
     /** The number of requests to switch sides that have ended in this term. */
@@ -167,6 +172,7 @@ public final class MajorUpgrades {
         MajorUpgrade seen = order;
         asked = order.state() == State.ASKED;
         compared &= asked;
+        wait = asked ? wait : null;
         switch (order.state()) {
             case BUILDING -> build(order, other);
             case EXCHANGED -> {
@@ -379,9 +385,14 @@ public final class MajorUpgrades {
         ClusterSpec other = ClusterSpecReader.readStored(order.file());
         RecoveryContext paced = context.pacedFor(decider.evidence().snapshot());
         try {
+            Optional<TransactionDrain> drain =
+                    awaitTransactions(order.id() + switches, topology, paced);
+            if (drain.isEmpty()) {
+                return Optional.empty();
+            }
             Outcome outcome =
                     new VersionSwitchover(paced, other, book, pauses, decider.store())
-                            .execute(order);
+                            .execute(order, drain.get());
             switches++;
             if (order().state() == State.ASKED) {
                 answer(
@@ -403,6 +414,29 @@ public final class MajorUpgrades {
                             State.FOLLOWING,
                             "the switch between the versions failed: " + e.getMessage()));
             return Optional.empty();
+        }
+    }
+
+    /** Starts or continues the wait for running transactions. Returns empty while it lasts. */
+    private Optional<TransactionDrain> awaitTransactions(
+            String id, Topology topology, RecoveryContext paced) throws SwitchoverAborted {
+        DrainPlan plan = decider.drainPlan(context.spec());
+        try {
+            if (wait == null || !wait.isFor(id, topology)) {
+                wait =
+                        new TransactionWait(
+                                context.access(new Promise(topology.epoch(), book.token())),
+                                id,
+                                topology.primary(),
+                                plan.timeout());
+            }
+            if (wait.shouldKeepWaiting()) {
+                return Optional.empty();
+            }
+            wait.requireEnded();
+            return Optional.of(new TransactionDrain(paced, plan, wait.startTime()));
+        } catch (NodeException e) {
+            throw new SwitchoverAborted(e);
         }
     }
 

@@ -28,6 +28,7 @@ import io.pgbaton.coordinator.recovery.StepTimes;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import io.pgbaton.coordinator.recovery.switchover.Switchover;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
 import io.pgbaton.coordinator.recovery.switchover.WriteHalt;
 import io.pgbaton.operations.upgrade.Difference;
 import io.pgbaton.operations.upgrade.RowComparison;
@@ -98,7 +99,7 @@ public final class VersionSwitchover {
      * @throws SwitchoverAborted if the switch cannot begin; the active side is unchanged, and no
      *     client was paused
      */
-    public Outcome execute(MajorUpgrade order) throws SwitchoverAborted {
+    public Outcome execute(MajorUpgrade order, TransactionDrain drain) throws SwitchoverAborted {
         Journal planned =
                 book.succession()
                         .plan(
@@ -133,16 +134,14 @@ public final class VersionSwitchover {
             to.maintenance().copySequencesFrom(from);
             arm(there, next, rule);
             awaitMark(from, to, Deadline.after(context.timing().switchover().multipliedBy(5)));
-            standstill.awaitTransactions(Deadline.after(context.timing().switchover()));
+            drain.awaitTransactions(standstill);
             times.recordStepEnd("calm", null);
             Journal journal = book.succession().begin(planned, List.of());
             context.tellStarted(journal, false);
             try {
                 standstill.prepare();
                 journal = book.write(times.addTo(journal).withPhase(RecoveryPhase.REVOKING));
-                Deadline deadline = Deadline.after(context.timing().switchover());
-                look.await(context.spec(), journal.epoch(), deadline);
-                standstill.awaitTransactions(deadline);
+                Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
                 times.recordStepEnd("pause", null);
                 standstill.halt(topology().epoch(), deadline);
                 times.recordStepEnd("standstill", null);

@@ -112,7 +112,8 @@ class VetoesTest {
         vetoes.firstVetoOrHold(
                 fixture.topology("pg1"),
                 fixture.judgement(fixture.topology("pg1")),
-                fixture.evidence());
+                fixture.evidence(),
+                Duration.ZERO);
 
         // When
         vetoes.releaseFleetHold();
@@ -181,7 +182,8 @@ class VetoesTest {
                 .firstVetoOrHold(
                         fixture.topology("pg1"),
                         fixture.judgement(fixture.topology("pg1")),
-                        fixture.evidence());
+                        fixture.evidence(),
+                        Duration.ZERO);
     }
 
     private static Vetoes vetoes(DeciderFixture fixture, int others) {

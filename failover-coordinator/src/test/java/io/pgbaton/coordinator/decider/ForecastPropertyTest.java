@@ -13,6 +13,7 @@ import io.pgbaton.coordinator.domain.AsyncDataLossEstimate;
 import io.pgbaton.coordinator.domain.finding.ComponentStatus;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,7 +114,8 @@ class ForecastPropertyTest {
         boolean replaced =
                 judgement.verdict().convicts()
                         && vetoes(dead)
-                                .firstVetoOrHold(topology, judgement, dead.evidence())
+                                .firstVetoOrHold(
+                                        topology, judgement, dead.evidence(), Duration.ofDays(1))
                                 .isEmpty();
 
         // When
@@ -171,7 +173,7 @@ class ForecastPropertyTest {
         // When, Then
         assertThat(afterShrink("").told())
                 .isEqualTo(
-                        "If pg1 is lost, pg2 takes over, but writes then wait until another node is back as its standby.");
+                        "If pg1 is lost, writes wait until it is back; after 10m, pg2 takes over, but writes then wait until another node is back as its standby.");
         assertThat(afterShrink("").harm()).isTrue();
         assertThat(afterShrink("  durability: { whenShort: degrade }\n").then())
                 .isEqualTo("pg2 takes over");

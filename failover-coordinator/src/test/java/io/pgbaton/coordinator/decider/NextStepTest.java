@@ -28,6 +28,36 @@ class NextStepTest {
 
     private final DeciderFixture fixture = new DeciderFixture("").healthy();
 
+    private boolean promoting;
+
+    @Test
+    void shouldKeepAPromotionInProgressUntilItsOwnTimeout() {
+        // Given: pg1 has become a standby, so the epoch could continue without its candidate
+        fixture.answers("pg1", DeciderFixture.cutOff());
+        Duration limit = fixture.context.spec().failover().promotionTimeout();
+        assertThat(givenUp(promoting(), LONG, record(1))).isPresent();
+
+        // When
+        promoting = true;
+
+        // Then
+        assertThat(givenUp(promoting(), limit, record(1))).isEmpty();
+        assertThat(givenUp(promoting(), limit.plusNanos(1), record(1))).isPresent();
+    }
+
+    @Test
+    void shouldNotWaitForThePromotionOfACandidateThatIsGone() {
+        // Given
+        fixture.answers("pg1", DeciderFixture.cutOff());
+        promoting = true;
+
+        // When
+        fixture.refuses("pg2");
+
+        // Then
+        assertThat(givenUp(promoting(), LONG, record(1))).isPresent();
+    }
+
     /** An open recovery is continued first, even if the primary has been declared failed. */
     @Test
     void shouldContinueAnOpenRecoveryBeforeAnythingElse() {
@@ -152,6 +182,7 @@ class NextStepTest {
                         List.of(epochs),
                         open,
                         inVain,
+                        promoting,
                         fixture.evidence(),
                         convicted));
     }

@@ -47,7 +47,7 @@ class StuckPrimaryTest {
     }
 
     private boolean convicted(long lastedMillis) {
-        return stuck.redialOrConvict(FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> false);
+        return stuck.redialOrConvict(FakeDecider.TOPOLOGY, judgement(lastedMillis), () -> true);
     }
 
     @Test

@@ -58,6 +58,6 @@ class PodLabelsTest {
 
     private static NodeLine node(String name, NodeRole role, @Nullable String noReads) {
         NodeCondition state = new NodeCondition(NodeCondition.Kind.UP, "");
-        return new NodeLine(name, "-", role, "-", state, 1, 0L, 0.0, 1L, null, noReads);
+        return new NodeLine(name, "-", role, "-", state, 1, 0L, 0.0, 1L, null, noReads, null);
     }
 }

@@ -14,6 +14,7 @@ import io.pgbaton.coordinator.domain.NextStarts;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
+import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,6 +184,7 @@ class InPlaceRestartTest {
                                 base.clock(),
                                 pods),
                         fixture.book,
+                        NodeActivity.UNOBSERVED,
                         () -> CompletableFuture.completedFuture(starts.now()));
         requestRestart();
     }
@@ -213,6 +215,7 @@ class InPlaceRestartTest {
         return new RollingRestarts(
                 fixture.context,
                 fixture.book,
+                NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }
 

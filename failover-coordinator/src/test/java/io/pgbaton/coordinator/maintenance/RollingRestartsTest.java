@@ -14,6 +14,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.coordinator.decider.DeciderFixture;
 import io.pgbaton.coordinator.domain.NextStarts;
+import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -323,7 +324,7 @@ class RollingRestartsTest {
     @Test
     void shouldRefuseWhileANodeCannotBeChecked() {
         // Given: every connection is refused
-        restarts = new RollingRestarts(fixture.context, fixture.book);
+        restarts = new RollingRestarts(fixture.context, fixture.book, NodeActivity.UNOBSERVED);
         ask("pg2", false);
 
         // When
@@ -343,6 +344,7 @@ class RollingRestartsTest {
         return new RollingRestarts(
                 fixture.context,
                 fixture.book,
+                NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }
 

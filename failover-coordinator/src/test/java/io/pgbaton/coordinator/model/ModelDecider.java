@@ -236,6 +236,7 @@ final class ModelDecider {
                                 world.etcd.epochs(),
                                 world.etcd.open().orElse(null),
                                 stuck ? inVain(world.cluster.setup) : Duration.ZERO,
+                                false,
                                 evidence,
                                 Judge.judge(world.cluster.spec, topology, evidence)
                                         .verdict()

@@ -34,7 +34,12 @@ final class SiteTasks {
         SiteStore site = book.site();
         List<String> seen = task.rule();
         switch (task.what()) {
-            case GIVE -> handover.begin(book.topology().orElseThrow(), sites.other(), "the model");
+            case GIVE ->
+                    handover.begin(
+                            book.topology().orElseThrow(),
+                            sites.other(),
+                            "the model",
+                            Task.drain(context));
             case KEEP -> handover.stayActive(book.openJournal().orElseThrow());
             case AWAIT -> taking.openWaitingJournal(epoch(seen), "asked");
             case STOP_AWAITING -> site.deleteBatonWait();

@@ -13,6 +13,7 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Refusal;
 import io.pgbaton.connect.node.IdentifyingDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.domain.Veto;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.maintenance.RuleChange;
@@ -28,6 +29,7 @@ import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.coordinator.recovery.switchover.PoolPauses;
 import io.pgbaton.coordinator.recovery.switchover.Switchover;
 import io.pgbaton.coordinator.recovery.switchover.SwitchoverAborted;
+import io.pgbaton.coordinator.recovery.switchover.TransactionDrain;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -49,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the node that it applies to, or empty if irrelevant
  * @param rule the target rule as n followed by the voters, or the arguments for {@link SiteTasks};
  *     empty if irrelevant
- * @param patient whether a revocation waits for slower standbys
+ * @param patient whether a revocation waits for slower standbys, and a failover that cannot restore
+ *     writes waits for the old primary
  * @param theirs the other site's topology to follow, or null if irrelevant
  */
 record Task(
@@ -143,7 +146,8 @@ record Task(
         NodeAccess access = context.access(new Promise(topology.epoch(), token));
         return switch (what) {
             case ADOPT -> throw new IllegalStateException("it is adopted");
-            case RECOVER -> new Recovery(context, book).begin(topology.primary(), "the model");
+            case RECOVER ->
+                    new Recovery(context, book, patient).begin(topology.primary(), "the model");
             case RESUME -> resume(context, book, run);
             case ABANDON ->
                     new Recovery(context, book).abandon(book.openJournal().orElseThrow(), "lost");
@@ -152,7 +156,8 @@ record Task(
                             .begin(
                                     SwitchoverRequest.request(
                                             "1", "the model", node, null, false, WorldSetup.NOW),
-                                    new SwitchoverReport(topology.primary(), node, List.of()));
+                                    new SwitchoverReport(topology.primary(), node, List.of()),
+                                    drain(context));
             case REPAIR -> repair(access, topology, book);
             case CHANGE_RULE ->
                     new RuleChange(access, book).changeTo(topology, next(topology), "asked");
@@ -226,7 +231,12 @@ record Task(
         Journal open = book.openJournal().orElseThrow();
         return open.kind() == Journal.Kind.SWITCHOVER
                 ? new Switchover(context, book, pauses(run)).resume(open)
-                : new Recovery(context, book).resume(open);
+                : new Recovery(context, book, patient).resume(open);
+    }
+
+    /** Returns a drain without a time limit. Clients are not modeled, so it never waits. */
+    static TransactionDrain drain(RecoveryContext context) {
+        return new TransactionDrain(context, new DrainPlan(FOR_EVER, FOR_EVER, false, null), null);
     }
 
     private static PoolPauses pauses(Run run) {

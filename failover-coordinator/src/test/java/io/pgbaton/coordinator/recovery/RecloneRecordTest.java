@@ -32,11 +32,26 @@ class RecloneRecordTest {
         fixture.book.write(promoting);
 
         // When
-        new Recovery(fixture.context, fixture.book).abandon(promoting, "r2 is lost");
+        new Recovery(fixture.context(new FakeNodes()), fixture.book)
+                .abandon(promoting, "r2 is lost");
 
         // Then
         assertThat(record(two).outcome()).isEqualTo(EpochRecord.Outcome.ABANDONED);
         assertThat(record(two).toReclone()).containsExactly("r2");
+    }
+
+    @Test
+    void shouldNotListTheCandidateOnceItIsTheSealedPrimary() {
+        // Given
+        Journal promoting = fixture.book.write(chosen());
+
+        // When
+        new Recovery(fixture.context, fixture.book).abandon(promoting, "r2 was slow");
+
+        // Then
+        assertThat(fixture.book.topology().orElseThrow().primary()).isEqualTo("r2");
+        assertThat(record(two).outcome()).isEqualTo(EpochRecord.Outcome.ABANDONED);
+        assertThat(record(two).toReclone()).isEmpty();
     }
 
     @Test

@@ -90,6 +90,7 @@ class NodeChecksTest {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 

@@ -17,7 +17,14 @@ import java.util.regex.Pattern;
 final class RefusalCheck {
     /** The refusal reasons that concern nodes. All others would require an operator's action. */
     private static final Set<String> OF_NODES =
-            Set.of("too-few-reachable", "too-few-revoked", "no-candidate", "candidate-lost");
+            Set.of(
+                    "too-few-reachable",
+                    "too-few-revoked",
+                    "no-candidate",
+                    "candidate-lost",
+                    "promotion-slow",
+                    "waiting-for-primary",
+                    "waiting-for-replay");
 
     private static final Pattern AWAY =
             Pattern.compile(

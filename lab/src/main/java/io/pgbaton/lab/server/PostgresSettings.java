@@ -98,7 +98,7 @@ final class PostgresSettings {
         return """
         primary_conninfo = 'host=%s port=%d user=%s passfile=%s application_name=%s \
         connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3 \
-        tcp_user_timeout=3000 options=--wal_sender_timeout=3s dbname=postgres'
+        tcp_user_timeout=60000 options=--wal_sender_timeout=60s dbname=postgres'
         """
                 .formatted(
                         upstream,

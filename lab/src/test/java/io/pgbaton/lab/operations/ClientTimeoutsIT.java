@@ -3,6 +3,7 @@ package io.pgbaton.lab.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.drill.Health;

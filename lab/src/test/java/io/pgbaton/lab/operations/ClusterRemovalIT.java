@@ -9,6 +9,7 @@ import io.pgbaton.cluster.domain.RemovalMarker;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.AdoptedLab;
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;

@@ -5,12 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.lab.AdoptedLab;
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.drill.Health;
+import io.pgbaton.lab.fault.LostVolume;
 import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.load.LoadClient;
-import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,6 @@ class NodeProceduresIT {
     void shouldRemoveAddAndReplaceANodeWithoutAFailedStatementAndFailOverAfterwards() {
         // Given
         String node = CLUSTER.topology().primary();
-        keepConfigurationOutsideData(node);
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.awaitWrites(load);
 
@@ -54,7 +54,7 @@ class NodeProceduresIT {
             CLUSTER.awaitWrites(load);
 
             // When: a node without data is added
-            deleteData(node);
+            LostVolume.deleteData(lab, node);
             LabAdoption.reapply(lab, yaml -> yaml + PARAMETERS);
             start(node);
 
@@ -65,7 +65,7 @@ class NodeProceduresIT {
 
             // When: the node is replaced on the same host
             lab.stop(node);
-            deleteData(node);
+            LostVolume.deleteData(lab, node);
             start(node);
 
             // Then
@@ -82,16 +82,6 @@ class NodeProceduresIT {
             await().atMost(SOON).until(() -> !CLUSTER.topology().primary().equals(primary));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         }
-    }
-
-    /** Uses Debian's layout, so that a base backup does not replace the node's listen address. */
-    private void keepConfigurationOutsideData(String node) {
-        Path home = lab.run().of(node);
-        Commands.run("cp", "-p", home.resolve("data/postgresql.conf").toString(), home.toString());
-    }
-
-    private void deleteData(String node) {
-        Commands.run("rm", "-r", lab.run().of(node).resolve("data").toString());
     }
 
     /** Starts the node through {@code pgbaton node prepare}, as its systemd unit does. */

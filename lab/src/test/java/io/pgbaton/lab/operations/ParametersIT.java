@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabAdoption;

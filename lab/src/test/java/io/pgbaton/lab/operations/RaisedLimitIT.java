@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.lab.AdoptedLab;
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabBuilder;
 import io.pgbaton.lab.cluster.LabAdoption;

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the loss of one standby and then the primary. The last node is promoted, but serves no
- * clients until another node is back.
+ * Tests the loss of one standby and then the primary. The last node could serve no clients until
+ * another node is back.
  */
 @Tag("core")
 class LastVoterIT {
@@ -39,6 +39,29 @@ class LastVoterIT {
         LabAdoption.reapply(CLUSTER.lab(), UnaryOperator.identity());
     }
 
+    @Test
+    void shouldWaitForThePrimaryInsteadOfPromotingTheLastVoter() {
+        // Given
+        LabAdoption.reapply(
+                CLUSTER.lab(), text -> text.replace("shrinkAfter: 10s", "shrinkAfter: 1s"));
+        Topology before = CLUSTER.topology();
+        String down = before.rule().voters().last();
+        try (LoadClient load = CLUSTER.load()) {
+            loseStandby(down, load);
+
+            // When
+            CLUSTER.lab().kill(before.primary());
+            CLUSTER.awaitStatus("waiting-for-primary", "start " + before.primary() + " or " + down);
+            CLUSTER.lab().restart(before.primary());
+
+            // Then
+            CLUSTER.assertWritesGoOn(load, before.primary());
+            assertThat(CLUSTER.topology().epoch()).isEqualTo(before.epoch());
+        }
+        CLUSTER.lab().start(down);
+        Health.await(CLUSTER.lab());
+    }
+
     /** H5: the old primary is the only node that can acknowledge the new epoch's marker. */
     @Test
     void shouldSealThePromotionOfTheLastVoterOnceTheOldPrimaryFollowsIt() {
@@ -46,19 +69,13 @@ class LastVoterIT {
         LabAdoption.reapply(
                 CLUSTER.lab(),
                 text ->
-                        text.replace("shrinkAfter: 10s", "shrinkAfter: 1s")
+                        text.replace("blockAfter:", "waitForPrimary: 2s, blockAfter:")
+                                        .replace("shrinkAfter: 10s", "shrinkAfter: 1s")
                                 + "  rejoin: { reclone: automatic }\n");
         Topology before = CLUSTER.topology();
         List<String> standbys = List.copyOf(before.rule().voters());
         try (LoadClient load = CLUSTER.load()) {
-            CLUSTER.awaitWrites(load);
-            CLUSTER.lab().kill(standbys.getLast());
-            Await.until(
-                    "the rule to shrink",
-                    SOON,
-                    () ->
-                            CLUSTER.topology().pending() == null
-                                    && CLUSTER.topology().rule().voters().size() == 1);
+            loseStandby(standbys.getLast(), load);
 
             // When
             CLUSTER.lab().kill(before.primary());
@@ -73,6 +90,17 @@ class LastVoterIT {
         }
         CLUSTER.lab().start(standbys.getLast());
         Health.await(CLUSTER.lab());
+    }
+
+    private static void loseStandby(String node, LoadClient load) {
+        CLUSTER.awaitWrites(load);
+        CLUSTER.lab().kill(node);
+        Await.until(
+                "the rule to shrink",
+                SOON,
+                () ->
+                        CLUSTER.topology().pending() == null
+                                && CLUSTER.topology().rule().voters().size() == 1);
     }
 
     private static boolean sealing() {

@@ -4,20 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.store.Key;
+import io.pgbaton.lab.ControlQuery;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.SharedLab;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.server.PostgresServer;
-import io.pgbaton.lab.server.Secrets.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,13 +87,15 @@ class RecycledWalIT {
     private Path writeWalAfterACheckpoint(PostgresServer node) {
         node.asSuperuser("checkpoint");
         String segment =
-                value(node, "select pg_walfile_name(checkpoint_lsn) from pg_control_checkpoint()");
+                ControlQuery.value(
+                        node,
+                        "select pg_walfile_name(checkpoint_lsn) from pg_control_checkpoint()");
         writeWal(node);
         Await.until(
                 "the standbys to receive the WAL",
                 SOON,
                 () ->
-                        value(
+                        ControlQuery.value(
                                         node,
                                         "select bool_and(pg_current_wal_lsn() - restart_lsn < 100000) from pg_replication_slots")
                                 .equals("t"));
@@ -135,17 +133,6 @@ class RecycledWalIT {
 
     private void onAllNodes(String statement) {
         lab.nodes().forEach(node -> node.asSuperuser(statement + "; select pg_reload_conf();"));
-    }
-
-    private static String value(PostgresServer node, String query) {
-        try (Connection connection = node.connect(Role.CONTROL, "postgres");
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            row.next();
-            return row.getString(1);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private PostgresServer primary() {

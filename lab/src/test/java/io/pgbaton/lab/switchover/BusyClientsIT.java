@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests switchovers while clients hold long-running transactions or connections. */
 class BusyClientsIT {
@@ -84,9 +86,11 @@ class BusyClientsIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"switchover", "switchover --drain-timeout 20s", "restart --node PRIMARY"})
     @Tag("long-recovery")
-    void shouldWaitForOverlappingTransactionsWithoutFailingAny() {
+    void shouldWaitForOverlappingTransactionsWithoutFailingAny(String command) {
         // Given
         String from = ADOPTED.topology().primary();
         AtomicBoolean stop = new AtomicBoolean();
@@ -104,7 +108,7 @@ class BusyClientsIT {
             // When
             try {
                 Await.until("three transactions", SOON, () -> sleeping(from) == 3);
-                LabAdoption.cli(lab(), "switchover", "--drain-timeout", "20s");
+                LabAdoption.cli(lab(), command.replace("PRIMARY", from).split(" ", -1));
             } finally {
                 stop.set(true);
             }

@@ -103,6 +103,7 @@ class SwitchoverIT {
     void shouldRefuseBeforePausingClientsWhileATransactionDoesNotEnd() throws SQLException {
         // Given
         Topology before = topology();
+        LabAdoption.reapply(lab, yaml -> yaml + "  drain: { waitTimeout: 2s }\n");
         try (Connection client = pooled();
                 LoadClient load = ADOPTED.load()) {
             begin(client);
@@ -113,6 +114,8 @@ class SwitchoverIT {
             // Then
             client.commit();
             ADOPTED.assertWritesGoOn(load, before.primary());
+        } finally {
+            LabAdoption.reapply(lab, yaml -> yaml);
         }
         assertThat(topology()).isEqualTo(before);
     }
@@ -147,7 +150,8 @@ class SwitchoverIT {
         try (LoadClient load = ADOPTED.load()) {
             // When
             SwitchoverOrder.give(lab, from, other(from));
-            Await.until("the early one to be waited for", SOON, () -> isWaitedFor(from));
+            Await.until(
+                    "the early one to be waited for", SOON, SwitchoverIT::isWaitingForTransactions);
             begin(late);
             early.commit();
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);
@@ -160,11 +164,11 @@ class SwitchoverIT {
         }
     }
 
-    private static boolean isWaitedFor(String primary) {
-        return isTrue(
-                primary,
-                "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE pid <> pg_backend_pid()"
-                        + " AND usename = current_user AND query LIKE '%xact_start <=%')");
+    private static boolean isWaitingForTransactions() {
+        return ADOPTED.etcd()
+                .get(Key.switchover(LabClusterFile.CLUSTER))
+                .map(SwitchoverRequest::drain)
+                .isPresent();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.pgbaton.check;
 
+import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.operations.adoption.ServerVersion;
 import io.pgbaton.operations.readiness.ReadinessFinding;
 import java.util.ArrayList;
@@ -257,7 +258,7 @@ final class Loss {
         return least == null
                 ? "; the amount is unknown"
                 : ": currently %s of changes, with no upper limit under load"
-                        .formatted(Words.size(least));
+                        .formatted(Quantity.formatSize(least));
     }
 
     private static @Nullable Long least(List<Server> standbys) {

@@ -2,6 +2,7 @@ package io.pgbaton.check;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.DrainPolicy;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.spec.Reads;
@@ -118,6 +119,7 @@ final class ServerRules {
                 scope == null ? null : new Patroni(scope, "/service"),
                 null,
                 Reads.DEFAULT,
+                DrainPolicy.DEFAULT,
                 null,
                 List.of(),
                 Collections.emptySortedMap());

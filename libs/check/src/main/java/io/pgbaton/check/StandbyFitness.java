@@ -1,5 +1,6 @@
 package io.pgbaton.check;
 
+import io.pgbaton.cluster.spec.Quantity;
 import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReadinessFinding;
@@ -46,7 +47,7 @@ final class StandbyFitness {
         if (behind > Lag.MOST) {
             return Optional.of(
                     new Hindrance(
-                            "is %s behind".formatted(Words.size(behind)),
+                            "is %s behind".formatted(Quantity.formatSize(behind)),
                             "check its network and its disk"));
         }
         if (sight.replay().paused()) {
@@ -62,7 +63,7 @@ final class StandbyFitness {
             return Optional.of(
                     new Hindrance(
                             "has %s of WAL to replay"
-                                    .formatted(Words.size(sight.replay().backlog())),
+                                    .formatted(Quantity.formatSize(sight.replay().backlog())),
                             "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
         }
         return readiness

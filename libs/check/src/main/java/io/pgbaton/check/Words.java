@@ -27,12 +27,4 @@ public final class Words {
     static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
-
-    /** Formats a size in PostgreSQL's units: bytes, kB or MB. */
-    public static String size(long bytes) {
-        if (bytes < 10 << 10) {
-            return count(bytes, "byte");
-        }
-        return bytes < 10 << 20 ? (bytes >> 10) + " kB" : (bytes >> 20) + " MB";
-    }
 }

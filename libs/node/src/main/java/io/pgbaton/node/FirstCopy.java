@@ -1,6 +1,5 @@
 package io.pgbaton.node;
 
-import io.pgbaton.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ final class FirstCopy {
      *
      * @throws PreparationException if it fails; the data directory is then as it was before
      */
-    void take(ClusterSpec.Node source, ClusterSpec spec, PostgresTools binaries) {
+    void take(Clone clone) {
         boolean taken = false;
         try {
             if (!Files.exists(data)) {
@@ -40,7 +39,7 @@ final class FirstCopy {
                 created = true;
             }
             DataFiles.deleteRecursively(staging);
-            taken = binaries.baseBackup(staging, Volumes.NONE, source, spec);
+            taken = clone.into(staging, Volumes.NONE);
         } catch (IOException e) {
             throw failure(e);
         } finally {
@@ -50,8 +49,8 @@ final class FirstCopy {
         }
         if (!taken) {
             throw new PreparationException(
-                    "the base backup of %s failed, and %s is unchanged; correct the error that pg_basebackup reported, and run this again"
-                            .formatted(source.name(), data));
+                    "the base backup of %s failed, and %s is unchanged; correct the error that pg_basebackup reported, and run this again with --reclone"
+                            .formatted(clone.source().name(), data));
         }
     }
 

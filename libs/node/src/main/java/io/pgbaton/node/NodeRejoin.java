@@ -10,6 +10,7 @@ import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.operations.rejoin.Preparation;
 import java.nio.file.Path;
@@ -96,13 +97,31 @@ final class NodeRejoin {
                     .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
         tell.accept("is becoming a standby of " + primary + " in epoch " + epoch);
-        if (directory.empty()) {
-            return cloneIntoEmptyDirectory(follow, plan);
+        try (RejoinReporter _ =
+                new RejoinReporter(store, Key.rejoining(spec.name(), node), binaries::progress)) {
+            if (directory.empty()) {
+                return cloneIntoEmptyDirectory(follow, plan);
+            }
+            return plan.sealed(epoch)
+                    ? rewindOrReclone(follow, plan)
+                    : recloneKeepingPreviousData(follow, plan);
         }
-        if (!plan.sealed(epoch)) {
-            return recloneKeepingPreviousData(follow, plan);
+    }
+
+    private Clone cloneOf(Preparation.BecomeStandby follow, ClusterSpec spec) {
+        Optional<Rejoin> last;
+        try {
+            last = store.get(Key.rejoin(spec.name(), follow.epoch(), node)).map(Versioned::value);
+        } catch (StoreUnavailable e) {
+            last = Optional.empty();
         }
-        return rewindOrReclone(follow, plan);
+        return new Clone(
+                spec.nodeOrThrow(follow.primary()),
+                spec,
+                SlotNames.of(follow.epoch(), node),
+                CloneAttempts.of(directory.paths().cloneAttempts(), follow.epoch(), last),
+                options.reclone(),
+                binaries);
     }
 
     /**
@@ -137,7 +156,10 @@ final class NodeRejoin {
                         : site.saveDivergedCopy(left, lost, options.discard());
         Rejoin.How how;
         switch (old.rewindOrReclone(
-                follow, spec, options.mayReclone(spec), rewindRetries < REWIND_RETRIES)) {
+                follow,
+                cloneOf(follow, spec),
+                options.mayReclone(spec),
+                rewindRetries < REWIND_RETRIES)) {
             case OldPrimaryData.Replaced replaced -> how = replaced.how();
             case OldPrimaryData.Retry _ -> {
                 rewindRetries++;
@@ -180,8 +202,7 @@ final class NodeRejoin {
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         FirstCopy copy = new FirstCopy(directory.data());
         tell.accept("has no data; taking a base backup of " + source.name());
-        binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
-        copy.take(source, spec, binaries);
+        copy.take(cloneOf(follow, spec));
         if (planner.replanIfUnchanged(follow).isEmpty()) {
             copy.discard();
             return false;

@@ -1,7 +1,6 @@
 package io.pgbaton.node;
 
 import io.pgbaton.cluster.domain.Rejoin;
-import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.rejoin.Preparation;
 import java.io.IOException;
@@ -61,11 +60,9 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
      * @param mayRetry whether a rewind that fails before it changes the data is tried again
      */
     Result rewindOrReclone(
-            Preparation.BecomeStandby follow,
-            ClusterSpec spec,
-            boolean mayReclone,
-            boolean mayRetry) {
-        ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
+            Preparation.BecomeStandby follow, Clone clone, boolean mayReclone, boolean mayRetry) {
+        ClusterSpec spec = clone.spec();
+        ClusterSpec.Node source = clone.source();
         if (!binaries.acceptsReplicationRole(source, spec)) {
             return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
@@ -106,14 +103,16 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
                             + "to replace the data with a base backup,"
                             + " run the command again with --reclone");
         }
+        clone.requireAllowed();
         volumes.requireOnlyWalFiles();
         DataRelocation.requireNoMountPointIn(work);
         mark();
         DataFiles.deleteRecursively(work);
-        binaries.recreateSlot(SlotNames.of(follow.epoch(), node), source, spec);
-        if (!binaries.baseBackup(work, volumes, source, spec)) {
+        if (!clone.into(work, volumes)) {
             throw new PreparationException(
-                    "the base backup of " + source.name() + " failed; run the command again");
+                    "the base backup of "
+                            + source.name()
+                            + " failed; run the command again with --reclone");
         }
         unmark();
         return new Replaced(Rejoin.How.RECLONED);

@@ -3,6 +3,7 @@ package io.pgbaton.node;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.RejoinProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.Conninfo;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresTools {
 
-    private static final int BACKUPS = 3;
+    static final int BACKUPS = 3;
 
     private static final String TIMEOUTS =
             " connect_timeout=5 keepalives_idle=10 keepalives_interval=10 keepalives_count=3 tcp_user_timeout=60000";
@@ -47,6 +48,7 @@ final class PostgresTools {
 
     private final @Nullable Path folder;
     private volatile @Nullable Integer copied;
+    private volatile String activity = "preparing";
 
     /**
      * @param folder the directory of the programs; null to find them on the PATH
@@ -142,17 +144,24 @@ final class PostgresTools {
     }
 
     /**
-     * Drops and recreates a standby's replication slot on the source, which then retains WAL from
-     * now on. The old slot may be invalidated ({@code lost}), which is permanent and would make it
-     * useless for the new clone too.
+     * Drops and recreates a standby's replication slot on the source. The old slot may be
+     * invalidated ({@code lost}), which is permanent and would make it useless for the new clone
+     * too.
+     *
+     * @param reserve whether it retains WAL from the last checkpoint on, and not only from its
+     *     first use
+     * @return whether the new slot was created
      */
-    void recreateSlot(String slot, ClusterSpec.Node source, ClusterSpec spec) {
-        runQuietly(
+    boolean recreateSlot(String slot, boolean reserve, ClusterSpec.Node source, ClusterSpec spec) {
+        return runQuietly(
                 List.of(
                         program("psql"),
                         "--no-psqlrc",
                         "--command=DROP_REPLICATION_SLOT " + slot,
-                        "--command=CREATE_REPLICATION_SLOT " + slot + " PHYSICAL RESERVE_WAL",
+                        "--command=CREATE_REPLICATION_SLOT "
+                                + slot
+                                + " PHYSICAL"
+                                + (reserve ? " RESERVE_WAL" : ""),
                         connection(spec, source) + " dbname=postgres replication=true"));
     }
 
@@ -162,6 +171,26 @@ final class PostgresTools {
      * whether it succeeded.
      */
     boolean baseBackup(Path work, Volumes volumes, ClusterSpec.Node source, ClusterSpec spec) {
+        for (int i = 0; i < BACKUPS; i++) {
+            if (baseBackupOnce(work, volumes, null, source, spec)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Takes a base backup like {@link #baseBackup}, without retrying.
+     *
+     * @param slot the slot through which the WAL is streamed; null for a temporary one
+     */
+    boolean baseBackupOnce(
+            Path work,
+            Volumes volumes,
+            @Nullable String slot,
+            ClusterSpec.Node source,
+            ClusterSpec spec) {
+        announce("cloning");
         List<String> words =
                 new ArrayList<>(
                         List.of(
@@ -172,13 +201,20 @@ final class PostgresTools {
                                 "--checkpoint=fast",
                                 "--progress"));
         volumes.wal().ifPresent(folder -> words.add("--waldir=" + folder));
-        for (int i = 0; i < BACKUPS; i++) {
-            volumes.deleteServerFiles();
-            if (runBaseBackup(words)) {
-                return true;
-            }
+        if (slot != null) {
+            words.addAll(List.of("--slot=" + slot, "--status-interval=1"));
         }
-        return false;
+        volumes.deleteServerFiles();
+        return runBaseBackup(words);
+    }
+
+    /** Records the work that is beginning, as a phrase for {@link #progress}. */
+    void announce(String work) {
+        activity = work;
+    }
+
+    RejoinProgress progress() {
+        return new RejoinProgress(activity, copied);
     }
 
     /**

@@ -56,6 +56,7 @@ record Rewind(Path data, PostgresTools tools) {
         if (tools.tryReadControlFile(data).filter(control -> !control.isShutDown()).isEmpty()) {
             return true;
         }
+        tools.announce("in crash recovery");
         List<String> words = new ArrayList<>(List.of(tools.program("postgres"), "--single"));
         words.addAll(SeparateConfiguration.optionsForMovedData(data));
         words.addAll(List.of("--wal_keep_size=1TB", "postgres"));
@@ -67,6 +68,7 @@ record Rewind(Path data, PostgresTools tools) {
         String connection =
                 PostgresTools.connection(spec, source)
                         + " dbname=postgres application_name=pgbaton-rewind";
+        tools.announce("rewinding");
         Path settings = writeSettings();
         AtomicBoolean writing = new AtomicBoolean();
         try {

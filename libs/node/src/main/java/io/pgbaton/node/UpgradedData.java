@@ -37,7 +37,7 @@ record UpgradedData(
         ClusterSpec.Node primary = spec.nodeOrThrow(order.publisher());
         awaitAccess(primary, progress);
         awaitAccess(source, progress);
-        binaries.recreateSlot(SideReplication.COPY_SLOT, primary, spec);
+        binaries.recreateSlot(SideReplication.COPY_SLOT, true, primary, spec);
         progress.accept("is cloning " + source.name());
         take(source);
     }

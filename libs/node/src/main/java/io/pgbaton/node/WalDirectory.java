@@ -69,7 +69,8 @@ record WalDirectory(Path path) {
                 .toList();
     }
 
-    private List<Path> segments() {
+    /** Returns all segments, in no particular order. */
+    List<Path> segments() {
         try (Stream<Path> files = Files.list(path)) {
             return files.filter(file -> name(file).matches("[0-9A-F]{24}")).toList();
         } catch (IOException e) {

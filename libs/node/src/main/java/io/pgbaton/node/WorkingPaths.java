@@ -45,6 +45,11 @@ record WorkingPaths(DataRelocation relocation) {
         return relocation.of("kept-" + epoch);
     }
 
+    /** Returns the path of the file that counts failed clones. */
+    Path cloneAttempts() {
+        return relocation.of("clones");
+    }
+
     /** Returns the path of the lock file. */
     Path lockFile() {
         return relocation.of("lock");

@@ -79,10 +79,25 @@ class PrepareEmptyTest {
     }
 
     @Test
-    void shouldReserveTheWalBeforeTheBackupAndRecordTheClone() {
+    void shouldStopAfterTwoFailedBaseBackups() throws IOException {
+        // Given
+        Path runs = folder.resolve("runs");
+        program("pg_basebackup", "echo run >>'%s'; exit 1".formatted(runs));
+
+        // When
+        List<Integer> exits = List.of(prepare("pg3"), prepare("pg3"));
+
+        // Then
+        assertThat(exits).containsOnly(1);
+        assertThat(Files.readAllLines(runs)).hasSize(2);
+        assertThat(host.messages()).contains("automatic recloning has stopped");
+    }
+
+    @Test
+    void shouldCreateTheSlotBeforeTheBackupAndRecordTheClone() {
         // Given
         program("psql", "echo \"$*\" >>calls; echo 7");
-        program("pg_basebackup", "grep -q '_2_pg3 PHYSICAL RESERVE_WAL' calls || exit\n" + BACKUP);
+        program("pg_basebackup", "grep -q '_2_pg3 PHYSICAL' calls || exit\n" + BACKUP);
 
         // When
         int exit = prepare("pg3");
@@ -156,7 +171,12 @@ class PrepareEmptyTest {
     /** Returns all files except the lock file, which is never deleted. */
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> !file.endsWith("data.pgbaton-lock")).sorted().toList();
+            return files.filter(
+                            file ->
+                                    !file.endsWith("data.pgbaton-lock")
+                                            && !file.endsWith("data.pgbaton-clones"))
+                    .sorted()
+                    .toList();
         }
     }
 

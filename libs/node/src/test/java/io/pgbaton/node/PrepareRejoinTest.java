@@ -264,12 +264,15 @@ class PrepareRejoinTest {
         assertThat(prepare(true)).isEqualTo(1);
         assertThat(host.messages()).contains("the base backup of pg2 failed");
         programs.define("pg_basebackup", BACKUP);
+        assertThat(prepare(false)).isEqualTo(1);
+        assertThat(host.messages()).contains("automatic recloning has stopped");
+        Files.delete(folder.resolve("data.pgbaton-clones"));
 
         // When
         int exit = prepare(false);
 
         // Then
-        assertRejoined(exit, Rejoin.How.RECLONED, "slot", "slot", "backup");
+        assertRejoined(exit, Rejoin.How.RECLONED, "slot", "slot", "slot", "slot", "backup");
     }
 
     @Test

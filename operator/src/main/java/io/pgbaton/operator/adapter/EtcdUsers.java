@@ -44,6 +44,7 @@ public record EtcdUsers(EtcdAccounts accounts) {
         Stream<Grant> nodes =
                 Stream.of(
                         writeBelow(Key.rejoinsPrefix(cluster)),
+                        writeBelow(Key.rejoining(cluster, "").path()),
                         writeBelow(Key.startToken(cluster, "").path()),
                         writeBelow(Key.restoredPrefix(cluster)),
                         writeBelow(Key.upgradedPrefix(cluster)),

@@ -72,6 +72,8 @@ public final class ClusterFileText {
         Map.of(
                         "durability",
                         wanted.durability(),
+                        "drain",
+                        wanted.drain(),
                         "reads",
                         wanted.reads(),
                         "parameters",

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * a default are nullable.
  *
  * @param durability the section of the cluster file with this name, as are {@code parameters},
- *     {@code failover} and {@code reads}
+ *     {@code failover}, {@code drain} and {@code reads}
  * @param affinity the pods' affinity, which the API server does not validate in this resource
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -39,6 +39,7 @@ public record BatonClusterSpec(
         boolean metrics,
         Map<String, Object> durability,
         Map<String, Object> failover,
+        Map<String, Object> drain,
         Map<String, Object> reads,
         List<String> allowedDifferences,
         Map<String, String> nodeSelector,

@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.domain.evidence;
 
 import io.pgbaton.events.NodeState;
+import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,8 +14,32 @@ import java.util.Optional;
  * A snapshot of every vantage's latest observation of every node.
  *
  * @param byNode the latest observations, by node and then by vantage
+ * @param backlogs the standbys that lag in replay
  */
-public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
+public record Evidence(
+        Map<String, Map<String, AgedObservation>> byNode, Map<String, ReplayBacklog> backlogs) {
+
+    /** Creates evidence in which no standby lags. */
+    public Evidence(Map<String, Map<String, AgedObservation>> byNode) {
+        this(byNode, Map.of());
+    }
+
+    public Evidence withBacklogs(Map<String, ReplayBacklog> lagging) {
+        return new Evidence(byNode, lagging);
+    }
+
+    /** Returns the backlog of a standby that lags in replay. */
+    public Optional<ReplayBacklog> backlog(String node) {
+        return Optional.ofNullable(backlogs.get(node));
+    }
+
+    /**
+     * Returns whether a node's server is starting up or shutting down, according to any vantage.
+     */
+    public boolean isStartingOrStopping(String node) {
+        return of(node).values().stream()
+                .anyMatch(s -> s.fresh() && s.seen().outcome() == ProbeOutcome.RESTARTING);
+    }
 
     /** Returns each vantage's latest observation of a node. */
     public Map<String, AgedObservation> of(String node) {
@@ -46,13 +71,13 @@ public record Evidence(Map<String, Map<String, AgedObservation>> byNode) {
     public Evidence without(Collection<String> nodes) {
         Map<String, Map<String, AgedObservation>> others = new HashMap<>(byNode);
         others.keySet().removeAll(nodes);
-        return new Evidence(others);
+        return new Evidence(others, backlogs);
     }
 
     private Evidence with(String node, Map<String, AgedObservation> sightings) {
         Map<String, Map<String, AgedObservation>> all = new HashMap<>(byNode);
         all.put(node, sightings);
-        return new Evidence(all);
+        return new Evidence(all, backlogs);
     }
 
     /**

@@ -4,10 +4,13 @@ import io.pgbaton.cluster.domain.FailureForecast;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.spec.Quantity;
+import io.pgbaton.coordinator.domain.ReplayWait;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReplicationLogins;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -163,14 +166,27 @@ public record Forecast(
                 spec.engine() == ClusterSpec.Engine.STREAMING
                         && spec.durability().whenShort() == ClusterSpec.WhenShort.BLOCK
                         && standbys < 2;
+        String takes = String.join(" or ", nodes) + " takes over";
         return new FailureForecast.Loss(
                 topology.primary(),
                 waits && promotable.size() > 2,
-                String.join(" or ", nodes)
-                        + " takes over"
-                        + (waits
-                                ? ", but writes then wait until another node is back as its standby"
-                                : condition));
+                waits ? withoutVoter(takes) : takes + replayWait() + condition);
+    }
+
+    private String withoutVoter(String takes) {
+        Duration wait = spec.failover().waitForPrimary();
+        return (wait.isZero()
+                        ? ""
+                        : "writes wait until it is back; after " + Quantity.format(wait) + ", ")
+                + takes
+                + ", but writes then wait until another node is back as its standby";
+    }
+
+    private String replayWait() {
+        return ReplayWait.of(topology.rules(), evidence)
+                .filter(_ -> spec.engine() == ClusterSpec.Engine.STREAMING)
+                .map(wait -> " with a delay: " + wait.describe())
+                .orElse("");
     }
 
     private List<FailureForecast.Loss> others() {

@@ -4,9 +4,11 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Parameters;
 import io.pgbaton.coordinator.domain.evidence.AgedObservation;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
+import io.pgbaton.coordinator.domain.evidence.ReplayBacklog;
 import io.pgbaton.coordinator.domain.finding.Finding.Kind;
 import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +18,10 @@ import java.util.Set;
 final class MissingStandbys {
 
     /**
-     * The replay lag above which a standby is reported. A failover does not wait that long for a
-     * standby to replay its WAL.
+     * The replay lag above which a standby is reported, as the age of its data or the time that it
+     * needs.
      */
-    private static final double LATE_SECONDS = 10;
+    private static final Duration LATE = Duration.ofSeconds(10);
 
     private MissingStandbys() {}
 
@@ -47,7 +49,7 @@ final class MissingStandbys {
                                 node.name() + " " + Parameters.LOW_LIMIT_ADVICE));
             } else if (following.contains(node.name())) {
                 evidence.state(node.name())
-                        .flatMap(state -> behind(node.name(), state, written))
+                        .flatMap(state -> behind(node.name(), state, evidence, written))
                         .ifPresent(found::add);
             } else if (evidence.state(node.name()).filter(MissingStandbys::isHeld).isPresent()) {
                 found.add(held(node.name(), primary, evidence));
@@ -57,16 +59,31 @@ final class MissingStandbys {
                         Finding.warning(
                                 Kind.STANDBY_MISSING,
                                 node.name(),
-                                "%s does not stream from %s: it %s; start %s there, or see its log%s"
+                                "%s does not stream from %s: %s"
                                         .formatted(
                                                 node.name(),
                                                 primary,
-                                                Condition.ofStandby(evidence, node.name(), primary),
-                                                programName(spec),
-                                                removalAdvice(spec))));
+                                                causeAndRemedy(
+                                                        spec, evidence, node.name(), primary))));
             }
         }
         return found;
+    }
+
+    private static String causeAndRemedy(
+            ClusterSpec spec, Evidence evidence, String node, String primary) {
+        String condition = "it " + Condition.ofStandby(evidence, node, primary);
+        if (evidence.isStartingOrStopping(node)) {
+            return condition + "; its log shows the progress";
+        }
+        return evidence.backlog(node)
+                .filter(_ -> evidence.state(node).isPresent())
+                .map(backlog -> "it must first replay " + backlog.describe())
+                .orElseGet(
+                        () ->
+                                "%s; start %s there, or see its log%s"
+                                        .formatted(
+                                                condition, programName(spec), removalAdvice(spec)));
     }
 
     /**
@@ -125,7 +142,8 @@ final class MissingStandbys {
                 .isPresent();
     }
 
-    private static Optional<Finding> behind(String node, NodeState state, boolean written) {
+    private static Optional<Finding> behind(
+            String node, NodeState state, Evidence evidence, boolean written) {
         if (state.replayPaused()) {
             return Optional.of(
                     Finding.warning(
@@ -136,20 +154,25 @@ final class MissingStandbys {
                                     + " to resume it, run select pg_wal_replay_resume()"));
         }
         Double lag = state.lagSeconds();
-        boolean late =
+        ReplayBacklog backlog = evidence.backlog(node).orElse(null);
+        boolean old =
                 written
                         && lag != null
-                        && lag > LATE_SECONDS
+                        && lag > LATE.toSeconds()
                         && !Boolean.TRUE.equals(state.delayed());
-        return late
-                ? Optional.of(
-                        Finding.warning(
-                                Kind.STANDBY_BEHIND,
-                                node,
-                                node
-                                        + " has a replication lag (replay) of more than 10 s, so a failover may be refused;"
-                                        + " check its disk, its load and its long-running queries"))
-                : Optional.empty();
+        if (!old && (backlog == null || !backlog.advancesForLongerThan(LATE))) {
+            return Optional.empty();
+        }
+        String cause =
+                backlog == null
+                        ? " has a replication lag of more than " + LATE.toSeconds() + " s"
+                        : " lags in replay, and a failover that needs it would wait until it has replayed "
+                                + backlog.describe();
+        return Optional.of(
+                Finding.warning(
+                        Kind.STANDBY_BEHIND,
+                        node,
+                        node + cause + "; check its disk, its load and its long-running queries"));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain.restart;
 
+import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.request.RestartRequest.RestartStep;
@@ -100,6 +101,22 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
                 .filter(node -> !node.equals(topology.primary()))
                 .flatMap(node -> notInSyncReason(node).stream())
                 .findFirst();
+    }
+
+    /**
+     * Returns how far a standby has replayed, if it is more than a switchover's limit behind the
+     * primary.
+     */
+    public Optional<Lsn> replayedWhileBehind(String node) {
+        Optional<Lsn> end =
+                evidence.state(topology.primary()).map(NodeState::writeLsn).map(Lsn::parse);
+        return evidence.state(node)
+                .map(NodeState::replayLsn)
+                .map(Lsn::parse)
+                .filter(
+                        replayed ->
+                                end.filter(written -> written.bytes() - replayed.bytes() > Lag.MOST)
+                                        .isPresent());
     }
 
     /** Returns why a standby is not in sync with the primary, or empty if it is. */

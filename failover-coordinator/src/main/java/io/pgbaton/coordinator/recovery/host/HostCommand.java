@@ -1,11 +1,13 @@
 package io.pgbaton.coordinator.recovery.host;
 
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.coordinator.recovery.Deadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class HostCommand {
 
     private static final Result WITHDRAWN = new Result(End.WITHDRAWN, "was canceled");
+
+    private static final Duration POLL = Duration.ofMillis(500);
 
     private final List<String> words;
     private final Duration timeout;
@@ -59,6 +63,15 @@ public final class HostCommand {
 
     /** Runs the command, and waits until it exits or times out. */
     public Result run() {
+        return run(() -> false);
+    }
+
+    /**
+     * Runs the command, and waits until it exits or times out.
+     *
+     * @param progressing whether the command's work is advancing, which restarts the timeout
+     */
+    Result run(BooleanSupplier progressing) {
         if (withdrawn) {
             return WITHDRAWN;
         }
@@ -74,7 +87,7 @@ public final class HostCommand {
             if (withdrawn) {
                 kill(started);
             }
-            if (!started.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!awaitExit(started, progressing)) {
                 kill(started);
                 return new Result(End.TIMED_OUT, "timed out after " + timeout.toSeconds() + " s");
             }
@@ -95,6 +108,20 @@ public final class HostCommand {
             cancel();
             return WITHDRAWN;
         }
+    }
+
+    private boolean awaitExit(Process started, BooleanSupplier progressing)
+            throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout);
+        while (!started.waitFor(
+                Math.min(deadline.remainingNanos(), POLL.toNanos()), TimeUnit.NANOSECONDS)) {
+            if (progressing.getAsBoolean()) {
+                deadline = Deadline.after(timeout);
+            } else if (deadline.passed()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Kills the command if it is running, and otherwise prevents it from starting. */

@@ -3,7 +3,6 @@ package io.pgbaton.coordinator.recovery.host;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Restarts a node's PostgreSQL in a way that runs {@code pgbaton node prepare} before the server
@@ -14,7 +13,7 @@ public interface NodeRestart {
     /** Returns why nodes cannot be restarted, or empty if they can. */
     Optional<String> unavailableReason();
 
-    /** Returns the maximum duration of a restart. */
+    /** Returns how long a restart may take while the node shows no progress. */
     Duration maxDuration();
 
     /**
@@ -28,37 +27,5 @@ public interface NodeRestart {
      */
     default boolean replacesPod() {
         return false;
-    }
-
-    /**
-     * Returns an implementation that runs the cluster file's {@code restart.command}.
-     *
-     * @param command the command, or null if the cluster file has none
-     */
-    static NodeRestart usingCommand(ClusterSpec.@Nullable Command command) {
-        return new NodeRestart() {
-
-            @Override
-            public Optional<String> unavailableReason() {
-                return command == null
-                        ? Optional.of("the cluster file has no restart.command")
-                        : Optional.empty();
-            }
-
-            @Override
-            public Duration maxDuration() {
-                return command == null ? Duration.ZERO : command.timeout();
-            }
-
-            @Override
-            public Optional<String> run(ClusterSpec.Node node) {
-                return command == null
-                        ? unavailableReason()
-                        : new HostCommand(command, node)
-                                .run()
-                                .failureReason()
-                                .map(trouble -> "restart.command " + trouble);
-            }
-        };
     }
 }

@@ -54,7 +54,7 @@ public final class ClientTransactions {
 
     /** Returns the current time by the primary's clock. */
     public String now() throws NodeException {
-        return ago(Duration.ZERO);
+        return String.valueOf(query.run("select clock_timestamp()::text").single());
     }
 
     String ago(Duration span) throws NodeException {

@@ -54,7 +54,8 @@ public final class Handover {
      * @param site the site that is to become active
      * @throws SwitchoverAborted if the handover cannot begin; nothing was changed
      */
-    public void begin(Topology topology, String site, String author) throws SwitchoverAborted {
+    public void begin(Topology topology, String site, String author, TransactionDrain drain)
+            throws SwitchoverAborted {
         Journal planned =
                 book.succession()
                         .plan(
@@ -66,7 +67,7 @@ public final class Handover {
                 WriteHalt standstill =
                         new WriteHalt(context.access(planned.promise()), topology.primary())) {
             try {
-                standstill.awaitTransactions(Deadline.after(context.timing().switchover()));
+                drain.awaitTransactions(standstill);
             } catch (NodeException | HigherPromiseException e) {
                 throw new SwitchoverAborted(String.valueOf(e.getMessage()));
             }
@@ -74,7 +75,7 @@ public final class Handover {
             context.tellStarted(book.succession().begin(planned, List.of()), false);
             times.recordStepEnd("own", null);
             try {
-                halt(topology, look, standstill);
+                halt(topology, look, drain, standstill);
             } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
                 note(Journal.GIVEN_UP, String.valueOf(e.getMessage()));
                 return;
@@ -97,13 +98,15 @@ public final class Handover {
         }
     }
 
-    private void halt(Topology topology, PoolPauses.PauseWatch look, WriteHalt standstill)
+    private void halt(
+            Topology topology,
+            PoolPauses.PauseWatch look,
+            TransactionDrain drain,
+            WriteHalt standstill)
             throws SwitchoverAborted, NodeException {
         standstill.prepare();
         Journal revoking = book.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
-        Deadline deadline = Deadline.after(context.timing().switchover());
-        look.await(context.spec(), revoking.epoch(), deadline);
-        standstill.awaitTransactions(deadline);
+        Deadline deadline = drain.whilePaused(standstill, look, revoking.epoch());
         times.recordStepEnd("pause", null);
         times.recordStepEnd("standstill", "at " + standstill.halt(topology.epoch(), deadline));
     }

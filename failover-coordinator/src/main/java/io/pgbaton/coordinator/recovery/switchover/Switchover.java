@@ -53,11 +53,12 @@ import java.util.stream.Collectors;
  *       topology.
  * </ol>
  *
- * <p>If the transactions of step 1 do not end in time, the switchover does not begin. A second
- * deadline applies from the pause until PROMOTING. A failure before PROMOTING is rolled back by
- * re-adopting the old primary. A successor of the decider likewise rolls back from PREPARING or
- * REVOKING, and continues from PROMOTING on (I10). If the old primary is lost, the switchover
- * continues as a recovery, so that the cluster is never left with a fenced primary (I14).
+ * <p>If the transactions of step 1 do not end in time, the switchover does not begin. Further
+ * deadlines apply to the pause, and from then until PROMOTING. A failure before PROMOTING is rolled
+ * back by re-adopting the old primary. A successor of the decider likewise rolls back from
+ * PREPARING or REVOKING, and continues from PROMOTING on (I10). If the old primary is lost, the
+ * switchover continues as a recovery, so that the cluster is never left with a fenced primary
+ * (I14).
  */
 public final class Switchover {
 
@@ -78,18 +79,12 @@ public final class Switchover {
     }
 
     /**
-     * Runs the whole switchover, with the default handling of running transactions.
+     * Runs the whole switchover.
      *
      * @param preflight a pre-flight report in which all checks passed
      * @throws SwitchoverAborted if the switchover cannot begin; nothing was changed, and no client
      *     was paused
      */
-    public Outcome begin(SwitchoverRequest request, SwitchoverReport preflight)
-            throws SwitchoverAborted {
-        return begin(request, preflight, TransactionDrain.defaultDrain(context));
-    }
-
-    /** Runs the whole switchover, and handles running transactions as {@code drain} specifies. */
     public Outcome begin(
             SwitchoverRequest request, SwitchoverReport preflight, TransactionDrain drain)
             throws SwitchoverAborted {

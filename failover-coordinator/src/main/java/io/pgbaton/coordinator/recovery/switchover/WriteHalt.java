@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * over without data loss:
  *
  * <ol>
- *   <li>{@link #awaitTransactions} waits for the running transactions to end, and changes nothing.
+ *   <li>{@link #awaitOrDescribeBlockers} waits for the running transactions to end, and changes
+ *       nothing.
  *   <li>{@link #prepare} raises the promise and writes a {@code synchronous_standby_names} that
  *       matches no standby, without reloading.
  *   <li>While the pools are paused, the wait is repeated for the transactions of directly connected
@@ -63,17 +64,6 @@ public final class WriteHalt implements AutoCloseable {
         this.access = access;
         this.primary = primary;
         this.opening = AsyncStep.start("control-" + primary, () -> access.openControl(primary));
-    }
-
-    /**
-     * Waits for the transactions that are running now, and throws {@link SwitchoverAborted} if one
-     * outlasts the deadline. Transactions that begin later either end quickly or are terminated.
-     */
-    public void awaitTransactions(Deadline deadline) throws NodeException, SwitchoverAborted {
-        Optional<String> blocking = awaitOrDescribeBlockers(deadline);
-        if (blocking.isPresent()) {
-            throw new SwitchoverAborted(blocking.get());
-        }
     }
 
     /**

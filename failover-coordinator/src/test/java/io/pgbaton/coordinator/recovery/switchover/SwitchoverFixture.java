@@ -12,6 +12,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.cluster.store.PausedPool;
+import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.journal.Epochs;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.FakeNodes;
@@ -87,7 +88,15 @@ public final class SwitchoverFixture {
     /** Begins a switchover with a short deadline, for tests in which a condition is never met. */
     public Outcome begin() {
         try {
-            return switchover().begin(request, report);
+            Duration limit = fixture.timing.switchover();
+            return switchover()
+                    .begin(
+                            request,
+                            report,
+                            new TransactionDrain(
+                                    fixture.context(dialer),
+                                    new DrainPlan(limit, limit, false, null),
+                                    null));
         } catch (SwitchoverAborted e) {
             assertThat(book.openJournal()).as("an epoch was begun").isEmpty();
             assertThat(dialer.seen()).noneMatch(RecordingDialer.Statement::changes);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     engine
  * @param backup the backup configuration; null if pgbaton takes no backups
  * @param reads which nodes the read-only endpoint routes to
+ * @param drain how long planned changes of the primary wait for transactions
  * @param sites the two sites, or null if there is only one; with two sites, {@code nodes} and
  *     {@code pools} contain only those of the local site
  * @param allowedDifferences names of intended differences between the primary and its standbys,
@@ -43,6 +44,7 @@ public record ClusterSpec(
         @Nullable Patroni patroni,
         @Nullable Backup backup,
         Reads reads,
+        DrainPolicy drain,
         @Nullable Sites sites,
         List<String> allowedDifferences,
         SortedMap<String, String> parameters) {
@@ -73,6 +75,7 @@ public record ClusterSpec(
                 null,
                 null,
                 Reads.DEFAULT,
+                DrainPolicy.DEFAULT,
                 null,
                 List.of(),
                 Collections.emptySortedMap());
@@ -188,6 +191,8 @@ public record ClusterSpec(
      * @param onDiskFull the reaction to a primary whose disk is full
      * @param onReadOnly the reaction to a primary that rejects writes
      * @param noLogins how long a primary may leave new connections unanswered; zero to only alert
+     * @param promotionTimeout how long a promotion that is in progress may take
+     * @param waitForPrimary how long a failover that could not restore writes waits for the primary
      */
     public record Failover(
             Mode mode,
@@ -200,10 +205,20 @@ public record ClusterSpec(
             Region region,
             Reaction onDiskFull,
             Reaction onReadOnly,
-            Duration noLogins) {
+            Duration noLogins,
+            Duration promotionTimeout,
+            Duration waitForPrimary) {
 
         /** The default of {@link #noLogins}. */
         static final Duration NO_LOGINS = Duration.ofSeconds(30);
+
+        /**
+         * The default of {@link #promotionTimeout}, which is below PgBouncer's query_wait_timeout.
+         */
+        static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(1);
+
+        /** The default of {@link #waitForPrimary}. */
+        static final Duration WAIT_FOR_PRIMARY = Duration.ofMinutes(10);
 
         /**
          * Creates failover settings that allow any region and only raise an alert if the primary
@@ -228,7 +243,9 @@ public record ClusterSpec(
                     Region.ANY,
                     Reaction.ALERT,
                     Reaction.ALERT,
-                    NO_LOGINS);
+                    NO_LOGINS,
+                    PROMOTION_TIMEOUT,
+                    WAIT_FOR_PRIMARY);
         }
 
         /** Returns how many of the configured vantages form a majority. */
@@ -418,6 +435,7 @@ public record ClusterSpec(
                 patroni,
                 backup,
                 reads,
+                drain,
                 both,
                 allowedDifferences,
                 parameters);

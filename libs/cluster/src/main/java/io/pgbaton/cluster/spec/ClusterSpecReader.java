@@ -148,6 +148,7 @@ public final class ClusterSpecReader {
                         null,
                         BackupReader.read(section, name),
                         Reads.read(section),
+                        DrainPolicy.read(section),
                         null,
                         allowedDifferences(section),
                         Parameters.read(section));

@@ -56,7 +56,15 @@ final class FailoverReader {
                         section.optional(
                                 "noLogins",
                                 ClusterSpec.Failover.NO_LOGINS,
-                                FailoverReader::readNoLogins));
+                                FailoverReader::readNoLogins),
+                        section.optional(
+                                "promotionTimeout",
+                                ClusterSpec.Failover.PROMOTION_TIMEOUT,
+                                ScalarReader.duration(Duration.ofSeconds(5), Duration.ofHours(1))),
+                        section.optional(
+                                "waitForPrimary",
+                                ClusterSpec.Failover.WAIT_FOR_PRIMARY,
+                                ScalarReader.duration(Duration.ZERO, Duration.ofDays(1))));
         section.reportUnknownKeys();
         if (failover.refusedGap().compareTo(failover.silence()) >= 0) {
             section.reportProblem(

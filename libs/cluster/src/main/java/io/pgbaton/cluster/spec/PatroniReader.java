@@ -93,6 +93,7 @@ final class PatroniReader {
                         patroni,
                         null,
                         Reads.read(spec),
+                        DrainPolicy.read(spec),
                         null,
                         ClusterSpecReader.allowedDifferences(spec),
                         Collections.emptySortedMap());

@@ -116,4 +116,12 @@ public final class Quantity {
         }
         return millis == 0 ? "0s" : millis + "ms";
     }
+
+    /** Formats a size for people, rounded down to bytes, kB or MB as PostgreSQL counts them. */
+    public static String formatSize(long bytes) {
+        if (bytes < 10 << 10) {
+            return bytes + (bytes == 1 ? " byte" : " bytes");
+        }
+        return bytes < 10 << 20 ? (bytes >> 10) + " kB" : (bytes >> 20) + " MB";
+    }
 }

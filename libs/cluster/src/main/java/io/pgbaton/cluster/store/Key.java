@@ -10,6 +10,7 @@ import io.pgbaton.cluster.domain.IdentityOverride;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.RejoinProgress;
 import io.pgbaton.cluster.domain.StartToken;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
@@ -174,6 +175,14 @@ public record Key<T>(String path, Class<T> type) {
         return new Key<>(
                 rejoinsPrefix(cluster) + String.format("%012d/%s", epoch.number(), node),
                 Rejoin.class);
+    }
+
+    /**
+     * Returns the leased key that exists while a node is being rewound or cloned. It is written
+     * from the node's host.
+     */
+    public static Key<RejoinProgress> rejoining(String cluster, String node) {
+        return new Key<>(clusterPrefix(cluster) + "rejoining/" + node, RejoinProgress.class);
     }
 
     /** Returns the leased key that exists while the primary is suspected to have failed. */

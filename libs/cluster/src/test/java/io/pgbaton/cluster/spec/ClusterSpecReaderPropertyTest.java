@@ -125,7 +125,9 @@ class ClusterSpecReaderPropertyTest {
                         region(random, nodes),
                         pick(random, ClusterSpec.Reaction.values()),
                         pick(random, ClusterSpec.Reaction.values()),
-                        random.nextBoolean() ? Duration.ZERO : millis(random, 10_000, 3_600_000)),
+                        random.nextBoolean() ? Duration.ZERO : millis(random, 10_000, 3_600_000),
+                        millis(random, 5000, 3_600_000),
+                        millis(random, 0, 86_400_000)),
                 random.nextBoolean() ? null : command(random, 30_000),
                 random.nextBoolean() ? null : command(random, 600_000),
                 new ClusterSpec.Rejoin(pick(random, ClusterSpec.Reclone.values())),
@@ -133,6 +135,7 @@ class ClusterSpecReaderPropertyTest {
                 null,
                 random.nextBoolean() ? null : backup(random, name),
                 new Reads(millis(random, 1000, 86_400_000), pick(random, Reads.WhenNone.values())),
+                new DrainPolicy(millis(random, 2000, 600_000), millis(random, 2000, 600_000)),
                 null,
                 random.nextBoolean()
                         ? List.of()

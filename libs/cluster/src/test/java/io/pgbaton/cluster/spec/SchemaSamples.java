@@ -44,6 +44,7 @@ final class SchemaSamples {
             restart: { command: [restart, "{node}"], timeout: 1m }
             rejoin: { reclone: automatic }
             reads: { maxLag: 5s, whenNone: primary }
+            drain: { waitTimeout: 1m, pauseTimeout: 20s }
             pools:
               - { name: rw, type: pgbouncer, admin: "pool:6432", databases: [orders], route: primary,
                   fragment: /rw.ini, via: behind, credentials: { user: p, passwordFile: /p, options: *tls } }

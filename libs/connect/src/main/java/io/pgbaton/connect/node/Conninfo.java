@@ -28,25 +28,44 @@ public final class Conninfo {
                     "^((?:hostaddr=\\S+ )?host=\\S+ port=\\d+) user='(?:[^'\\\\]|\\\\.)*' passfile='(?:[^'\\\\]|\\\\.)*'");
 
     /**
-     * The server option that makes the primary end the walsender of a silent standby, and ping an
-     * idle one.
+     * The server option with which the primary keeps the walsender of a silent standby. A standby
+     * that lags in replay could not reconnect after a stall, so the decider ends silent walsenders
+     * instead (docs/design/decisions/0161).
      */
-    private static final String SENDER_TIMEOUT = "--wal_sender_timeout=3s";
+    private static final String SENDER_TIMEOUT = "--wal_sender_timeout=60s";
 
-    /** Matches the last parameter, as {@link #of} writes it. */
+    private static final String TCP_TIMEOUT = " tcp_user_timeout=60000";
+
+    /** Matches the TCP timeout of any release. */
+    private static final Pattern ANY_TCP_TIMEOUT =
+            Pattern.compile("(?<= keepalives_count=3) tcp_user_timeout=\\d+");
+
+    /** Matches the last parameter. Release 0.6.0 appends its own to that of a later release. */
     private static final Pattern SENDER_OPTIONS =
-            Pattern.compile(" options='" + SENDER_TIMEOUT + "(?:[^'\\\\]|\\\\.)*'$");
+            Pattern.compile("(?: options='--wal_sender_timeout=\\d+s(?:[^'\\\\]|\\\\.)*')+$");
 
     private Conninfo() {}
 
     /**
-     * Returns a connection string with the standby's own {@code wal_sender_timeout}, which releases
-     * before 0.6.0 did not write. A string that pgbaton did not write is returned as it is.
+     * Returns a connection string of an earlier release with the current timeouts. A string that
+     * pgbaton did not write is returned as it is.
      */
-    public static String withSenderTimeout(String conninfo, ClusterSpec.Replication replication) {
-        return LOGIN.matcher(conninfo).find() && !SENDER_OPTIONS.matcher(conninfo).find()
-                ? conninfo + senderOptions(replication)
-                : conninfo;
+    public static String withTimeouts(String conninfo, ClusterSpec.Replication replication) {
+        if (!LOGIN.matcher(conninfo).find()) {
+            return conninfo;
+        }
+        Matcher options = SENDER_OPTIONS.matcher(conninfo);
+        boolean current =
+                options.find()
+                        && options.group().contains(SENDER_TIMEOUT)
+                        && !options.group().contains("_timeout=3s");
+        return current ? conninfo : normalized(conninfo) + senderOptions(replication);
+    }
+
+    private static String normalized(String conninfo) {
+        return ANY_TCP_TIMEOUT
+                .matcher(SENDER_OPTIONS.matcher(conninfo).replaceFirst(""))
+                .replaceFirst(TCP_TIMEOUT);
     }
 
     /**
@@ -78,17 +97,14 @@ public final class Conninfo {
 
     /**
      * Returns whether two values name the same primary and login. They may differ in {@code
-     * hostaddr}, and in the database and the sender timeout, which earlier releases did not write.
+     * hostaddr}, and in the database and the timeouts, in which earlier releases differ.
      */
     public static boolean same(String found, String wanted) {
         return comparable(found).equals(comparable(wanted));
     }
 
     private static String comparable(String conninfo) {
-        return SENDER_OPTIONS
-                .matcher(withHostaddr(conninfo, null))
-                .replaceFirst("")
-                .replace(DATABASE, "");
+        return normalized(withHostaddr(conninfo, null)).replace(DATABASE, "");
     }
 
     /**
@@ -140,7 +156,7 @@ public final class Conninfo {
                 + " application_name="
                 + Sql.conninfoValue(node)
                 + " connect_timeout=2 keepalives_idle=1 keepalives_interval=1 keepalives_count=3"
-                + " tcp_user_timeout=3000"
+                + TCP_TIMEOUT
                 + DATABASE
                 + senderOptions(spec.credentials().replication());
     }

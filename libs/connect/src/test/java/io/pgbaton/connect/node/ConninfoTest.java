@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -36,19 +37,26 @@ class ConninfoTest {
     }
 
     @Test
-    void shouldAddTheSenderTimeoutOnceToTheValueOfAnEarlierRelease() {
+    void shouldUpdateTheTimeoutsOfAnEarlierRelease() {
         // Given
         ClusterSpec.Replication login = SPEC.credentials().replication();
         String current = Conninfo.of(SPEC, "pg2", "pg1");
-        String earlier = current.replace(" options='--wal_sender_timeout=3s'", "");
+        String earlier =
+                current.replace(" options='--wal_sender_timeout=60s'", "")
+                        .replace("=60000", "=3000");
 
         // Then
         assertThat(earlier).endsWith("dbname=postgres");
         assertThat(Conninfo.same(earlier, current)).isTrue();
         assertThat(Conninfo.same(earlier, Conninfo.of(SPEC, "pg2", "pg3"))).isFalse();
-        assertThat(Conninfo.withSenderTimeout(earlier, login)).isEqualTo(current);
-        assertThat(Conninfo.withSenderTimeout(current, login)).isEqualTo(current);
-        assertThat(Conninfo.withSenderTimeout("", login)).isEmpty();
+        assertThat(Conninfo.withTimeouts(earlier, login)).isEqualTo(current);
+        assertThat(Conninfo.withTimeouts(current, login)).isEqualTo(current);
+        for (String before : List.of(earlier, current)) {
+            String ofRelease060 = before + " options='--wal_sender_timeout=3s'";
+            assertThat(Conninfo.same(ofRelease060, current)).isTrue();
+            assertThat(Conninfo.withTimeouts(ofRelease060, login)).isEqualTo(current);
+        }
+        assertThat(Conninfo.withTimeouts("", login)).isEmpty();
     }
 
     @Test
@@ -58,11 +66,10 @@ class ConninfoTest {
                 new ClusterSpec.Replication("r", Path.of("/p"), Map.of("options", "-c a='b'"));
 
         // When
-        String conninfo =
-                Conninfo.withSenderTimeout("host=pg1 port=5432 user='r' passfile='/p'", login);
+        String conninfo = Conninfo.withTimeouts("host=pg1 port=5432 user='r' passfile='/p'", login);
 
         // Then
-        assertThat(conninfo).endsWith(" options='--wal_sender_timeout=3s -c a=\\'b\\''");
-        assertThat(Conninfo.withSenderTimeout(conninfo, login)).isEqualTo(conninfo);
+        assertThat(conninfo).endsWith(" options='--wal_sender_timeout=60s -c a=\\'b\\''");
+        assertThat(Conninfo.withTimeouts(conninfo, login)).isEqualTo(conninfo);
     }
 }

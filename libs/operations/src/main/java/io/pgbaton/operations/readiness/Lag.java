@@ -1,5 +1,9 @@
 package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.events.NodeState;
+import org.jspecify.annotations.Nullable;
+
 /** The replication lag up to which a standby can take over immediately. */
 public final class Lag {
     /**
@@ -10,4 +14,15 @@ public final class Lag {
     public static final long MOST = 16L << 20;
 
     private Lag() {}
+
+    /**
+     * Returns the bytes that a standby has received but not replayed, or null if that is unknown.
+     */
+    public static @Nullable Long backlog(NodeState state) {
+        String received = state.receiveLsn();
+        String replayed = state.replayLsn();
+        return received == null || replayed == null
+                ? null
+                : Math.max(0, Lsn.parse(received).bytes() - Lsn.parse(replayed).bytes());
+    }
 }

@@ -5,6 +5,8 @@ import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.site.SiteActivationRequest;
+import io.pgbaton.cluster.spec.DrainPolicy;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.audit.OperationProgress;
 import io.pgbaton.operations.audit.OperationRecord;
@@ -26,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 public record OperationWait(ClusterOperations operations, InstantSource clock, LongConsumer sleep) {
 
     private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(2);
+
+    /** The time for a switchover's checkpoints and promotion, which may each take a minute. */
+    private static final Duration SWITCHOVER_TIMEOUT = USUAL_TIMEOUT.plusMinutes(2);
+
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
     /**
@@ -67,7 +73,7 @@ public record OperationWait(ClusterOperations operations, InstantSource clock, L
                     throw cancelUnstarted(operation, handler);
                 }
             }
-            if (waited.compareTo(timeout(submitted)) > 0) {
+            if (waited.compareTo(timeout(operation == null ? submitted : operation)) > 0) {
                 throw new RequestFailedException(
                         "the %s of %s %s; monitor it with pgbaton status"
                                 .formatted(
@@ -97,10 +103,12 @@ public record OperationWait(ClusterOperations operations, InstantSource clock, L
 
     private static Duration timeout(OperationRecord operation) {
         return switch (operation.request(OperatorRequest.class)) {
-            case SwitchoverRequest r ->
-                    r.drain() == null
-                            ? USUAL_TIMEOUT
-                            : USUAL_TIMEOUT.plus(r.drain().timeout().multipliedBy(2));
+            case SwitchoverRequest r -> {
+                SwitchoverRequest.Drain drain = DrainPolicy.DEFAULT.optionsFor(r);
+                yield SWITCHOVER_TIMEOUT.plus(drain.timeout()).plus(drain.pause());
+            }
+            case SiteActivationRequest _ ->
+                    USUAL_TIMEOUT.plus(SiteActivationRequest.LONGEST_PREPARATION);
             case RestartRequest _ -> RESTART_TIMEOUT;
             case BackupRun _, Restoration _ -> ChronoUnit.FOREVER.getDuration();
             default -> USUAL_TIMEOUT;

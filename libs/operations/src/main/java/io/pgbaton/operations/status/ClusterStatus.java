@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.RejoinProgress;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.FiringAlert;
@@ -100,6 +101,7 @@ public record ClusterStatus(
      * @param promised the epoch of its promise
      * @param upstream the node that it streams from
      * @param noReads why reads are not routed to the node; null if they are
+     * @param replayBytes the WAL that a standby has received, but not yet replayed
      */
     public record NodeLine(
             String node,
@@ -112,7 +114,25 @@ public record ClusterStatus(
             @Nullable Double lagSeconds,
             @Nullable Long promised,
             @Nullable String upstream,
-            @Nullable String noReads) {
+            @Nullable String noReads,
+            @Nullable Long replayBytes) {
+
+        /** Returns a copy whose state also names the work that {@code node prepare} is doing. */
+        NodeLine withProgress(RejoinProgress progress) {
+            return new NodeLine(
+                    node,
+                    address,
+                    role,
+                    region,
+                    new NodeCondition(state.kind(), state.details() + ", " + progress.describe()),
+                    timeline,
+                    lagBytes,
+                    lagSeconds,
+                    promised,
+                    upstream,
+                    noReads,
+                    replayBytes);
+        }
 
         NodeLine withoutReads(@Nullable String why) {
             return new NodeLine(
@@ -126,7 +146,8 @@ public record ClusterStatus(
                     lagSeconds,
                     promised,
                     upstream,
-                    why);
+                    why,
+                    replayBytes);
         }
     }
 

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Reads;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.operations.readiness.Lag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,7 +128,8 @@ public final class NodeLines {
                 said == null || isPrimary ? null : lagSeconds(said),
                 said == null ? null : promised(said),
                 said == null ? null : upstream(node, said, spec),
-                null);
+                null,
+                said == null ? null : Lag.backlog(said));
     }
 
     /**

@@ -28,6 +28,9 @@ final class NodeObservations {
     /** The age at which an observation is ignored as outdated. */
     private static final Duration STALE = Duration.ofSeconds(10);
 
+    /** A start or stop that takes this long is shown with its duration. */
+    private static final Duration SLOW = Duration.ofSeconds(5);
+
     private static final List<ProbeOutcome> WORST_FIRST =
             List.of(
                     ProbeOutcome.REFUSED,
@@ -85,13 +88,30 @@ final class NodeObservations {
         return switch (outcome) {
             case REFUSED -> new NodeCondition(Kind.DOWN, seenBy);
             case SILENT -> new NodeCondition(Kind.SILENT, seenBy);
-            case RESTARTING -> new NodeCondition(Kind.RESTARTING, seenBy);
+            case RESTARTING -> new NodeCondition(Kind.RESTARTING, seenBy + slowRestart());
             case REJECTED -> new NodeCondition(Kind.REJECTS_MONITOR, seenBy);
             case ANSWERED ->
                     lastReportedState()
                             .map(s -> doing(s, knownPrimary, seenBy))
                             .orElseGet(() -> new NodeCondition(Kind.UP, seenBy));
         };
+    }
+
+    /** Returns the duration of a long start or stop, with the server's own description of it. */
+    private String slowRestart() {
+        return fresh.stream()
+                .filter(
+                        o ->
+                                o.outcome() == ProbeOutcome.RESTARTING
+                                        && o.outcomeAgeMillis() >= SLOW.toMillis())
+                .max(Comparator.comparingLong(NodeObserved::outcomeAgeMillis))
+                .map(
+                        o ->
+                                ", for %d s%s"
+                                        .formatted(
+                                                o.outcomeAgeMillis() / 1000,
+                                                o.detail() == null ? "" : ": " + o.detail()))
+                .orElse("");
     }
 
     private String seenBy(long agreeing) {

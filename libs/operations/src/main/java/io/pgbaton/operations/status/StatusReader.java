@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.Rejoin;
+import io.pgbaton.cluster.domain.RejoinProgress;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.domain.request.OperatorRequest;
@@ -80,7 +81,10 @@ public final class StatusReader {
         Journal journal = value(store, Key.recovery(cluster));
         MajorUpgrade upgrade = underWay(value(store, Key.majorUpgrade(cluster)));
         List<NodeObserved> seen = nodes.stream().filter(o -> o.cluster().equals(cluster)).toList();
-        List<ClusterStatus.NodeLine> lines = NodeLines.of(seen, spec, topology, journal, now);
+        List<ClusterStatus.NodeLine> lines =
+                NodeLines.of(seen, spec, topology, journal, now).stream()
+                        .map(line -> withProgress(store, cluster, line))
+                        .toList();
         return new ClusterStatus(
                 cluster,
                 now,
@@ -227,6 +231,15 @@ public final class StatusReader {
             String cluster, Map<String, AppliedPool> applied, @Nullable ClusterSpec spec) {
         List<PoolObserved> seen = pools.stream().filter(o -> o.cluster().equals(cluster)).toList();
         return PoolLines.of(seen, applied, spec, now);
+    }
+
+    private static ClusterStatus.NodeLine withProgress(
+            Store store, String cluster, ClusterStatus.NodeLine line) {
+        RejoinProgress progress =
+                Headline.isDownOrUnknown(line)
+                        ? value(store, Key.rejoining(cluster, line.node()))
+                        : null;
+        return progress == null ? line : line.withProgress(progress);
     }
 
     private static List<Rejoin> rejoins(Store store, @Nullable Topology topology, String cluster) {

@@ -343,6 +343,7 @@ class HeadlineTest {
                 null,
                 2L,
                 null,
+                null,
                 null);
     }
 }

@@ -67,6 +67,7 @@ class ReadEndpointPolicyTest {
                         null,
                         null,
                         null,
+                        null,
                         null);
         assertThat(door(Reads.WhenNone.PRIMARY, false, silent, BEHIND).objection(silent))
                 .endsWith("silent");
@@ -90,6 +91,7 @@ class ReadEndpointPolicyTest {
                 0L,
                 lag,
                 1L,
+                null,
                 null,
                 null);
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param report the pre-flight report; null until the checks have run
  * @param because the verdict for which the cluster file's policy requested the switchover; null if
  *     an operator requested it
- * @param drain how to treat running transactions; null to wait until the coordinator's deadline and
- *     terminate none. An older coordinator drops this field, and behaves as if it were null
+ * @param drain how to treat running transactions; null to use the cluster file's policy. An older
+ *     coordinator drops this field, and waits for 2 s
  * @param force true to only warn about subscriptions that can lose rows and about undeclared
  *     standbys; null to refuse the switchover because of them
  */
@@ -47,11 +47,26 @@ public record SwitchoverRequest(
     /**
      * The options for transactions that are running on the primary when a switchover starts.
      *
-     * @param timeoutMillis how long to wait for them, once before the pools pause and once after
+     * @param timeoutMillis how long to wait for them before the pools pause
      * @param terminate whether to terminate the remaining sessions instead of aborting the
      *     switchover
+     * @param pauseMillis how long to wait after the pools pause; null if that is also {@code
+     *     timeoutMillis}
      */
-    public record Drain(long timeoutMillis, boolean terminate) {
+    public record Drain(long timeoutMillis, boolean terminate, @Nullable Long pauseMillis) {
+
+        /** The maximum of either limit in a cluster's drain policy. */
+        public static final Duration POLICY_LIMIT = Duration.ofMinutes(10);
+
+        /** Creates the options of a request that sets one timeout for both waits. */
+        public Drain(long timeoutMillis, boolean terminate) {
+            this(timeoutMillis, terminate, null);
+        }
+
+        /** Returns how long to wait after the pools pause. */
+        public Duration pause() {
+            return Duration.ofMillis(pauseMillis == null ? timeoutMillis : pauseMillis);
+        }
 
         /** Returns the timeout as a duration. */
         public Duration timeout() {

@@ -2,6 +2,8 @@ package io.pgbaton.cluster.domain.site;
 
 import io.pgbaton.cluster.domain.request.OperatorRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
+import io.pgbaton.cluster.domain.request.SwitchoverRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,10 @@ public record SiteActivationRequest(
         implements OperatorRequest {
     /** The name of the pre-flight check that reports the data loss of a forced site failover. */
     public static final String LOST = "lost";
+
+    /** The longest time for the other site's checkpoint and its wait for transactions. */
+    public static final Duration LONGEST_PREPARATION =
+            SwitchoverRequest.Drain.POLICY_LIMIT.plusMinutes(1);
 
     /**
      * The confirmations that an operator gives to force a site failover without the other site's
@@ -68,6 +74,27 @@ public record SiteActivationRequest(
     @Override
     public boolean waiting() {
         return state == State.ASKED;
+    }
+
+    /** A request is also started while the other site prepares the switchover. */
+    @Override
+    public boolean wasStarted() {
+        return !waiting() || !checks.isEmpty();
+    }
+
+    @Override
+    public boolean expired(Instant now) {
+        return waiting()
+                && now.isAfter(
+                        asked.plus(EXPIRES)
+                                .plus(wasStarted() ? LONGEST_PREPARATION : Duration.ZERO));
+    }
+
+    /**
+     * Returns a copy of this request that keeps waiting, with the checks that have passed so far.
+     */
+    public SiteActivationRequest preparing(List<SwitchoverReport.Check> found) {
+        return new SiteActivationRequest(id, author, asked, dryRun, force, state, found, null);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.pgbaton.lab.operations;
+package io.pgbaton.lab;
 
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /** Runs a query on a lab node as the control role. */
-final class ControlQuery {
+public final class ControlQuery {
 
     private ControlQuery() {}
 
@@ -17,7 +17,7 @@ final class ControlQuery {
      *
      * @throws IllegalStateException if the connection or the query fails
      */
-    static String value(PostgresServer node, String sql) {
+    public static String value(PostgresServer node, String sql) {
         try (Connection connection = node.connect(Role.CONTROL, "postgres");
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(sql)) {

@@ -1,22 +1,19 @@
-package io.pgbaton.coordinator.requests;
+package io.pgbaton.coordinator.recovery.switchover;
 
 import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.domain.DrainPlan;
 import io.pgbaton.coordinator.recovery.Deadline;
 import io.pgbaton.coordinator.recovery.NodeAccess;
-import io.pgbaton.coordinator.recovery.switchover.ClientTransactions;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
- * Step 1 of a switchover with {@code --drain-timeout} or {@code --terminate}: waits for the
- * transactions that run on the primary, with one query in each of the decider's rounds. Meanwhile
- * the decider keeps judging the primary, and the request can be cancelled. A successor starts the
- * wait again.
+ * Step 1 of a switchover: waits for the transactions that run on the primary, with one query in
+ * each of the decider's rounds. Meanwhile the decider keeps judging the primary, and the request
+ * can be cancelled. A successor starts the wait again.
  */
-final class TransactionWait {
+public final class TransactionWait {
 
     private final NodeAccess access;
     private final String request;
@@ -24,7 +21,7 @@ final class TransactionWait {
     private final Deadline deadline;
     private final String from;
 
-    TransactionWait(NodeAccess access, String request, String primary, Duration timeout)
+    public TransactionWait(NodeAccess access, String request, String primary, Duration timeout)
             throws NodeException {
         this.access = access;
         this.request = request;
@@ -34,12 +31,12 @@ final class TransactionWait {
     }
 
     /** Returns whether this wait belongs to the given request and the topology's primary. */
-    boolean isFor(SwitchoverRequest other, Topology topology) {
-        return request.equals(other.id()) && primary.equals(topology.primary());
+    public boolean isFor(String id, Topology topology) {
+        return request.equals(id) && primary.equals(topology.primary());
     }
 
     /** Returns when the wait began, by the primary's clock. */
-    String startTime() {
+    public String startTime() {
         return from;
     }
 
@@ -47,16 +44,21 @@ final class TransactionWait {
      * Returns whether time is left and a transaction that was running at the start of the wait is
      * still running.
      */
-    boolean shouldKeepWaiting() throws NodeException {
+    public boolean shouldKeepWaiting() throws NodeException {
         return !deadline.passed() && !transactions().haveEnded(from);
     }
 
-    /** Names the transactions that have outlasted the wait; empty if there are none. */
-    Optional<String> describeBlockers() throws NodeException {
+    /**
+     * Checks that no transaction has outlasted the wait.
+     *
+     * @throws SwitchoverAborted with the sessions, if one has
+     */
+    public void requireEnded() throws NodeException, SwitchoverAborted {
         ClientTransactions transactions = transactions();
-        return transactions.haveEnded(from)
-                ? Optional.empty()
-                : Optional.of(transactions.blockingMessage(from));
+        if (!transactions.haveEnded(from)) {
+            throw new SwitchoverAborted(
+                    transactions.blockingMessage(from) + "; " + DrainPlan.ADVICE);
+        }
     }
 
     private ClientTransactions transactions() {
