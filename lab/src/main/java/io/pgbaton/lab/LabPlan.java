@@ -121,9 +121,7 @@ public record LabPlan(
         require(
                 !extras.contains(Extra.S3) || extras.contains(Extra.PGBACKREST),
                 "the S3 server requires pgBackRest");
-        require(
-                !extras.contains(Extra.BUSY) || !extras.contains(Extra.PATRONI),
-                "the lab does not support production settings with Patroni");
+
         require(services.isEmpty() || etcd > 0, "the services need etcd");
         require(
                 roundTrip >= 0 && roundTrip <= LONGEST_ROUND_TRIP,

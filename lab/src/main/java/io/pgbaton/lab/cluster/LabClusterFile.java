@@ -104,7 +104,11 @@ public final class LabClusterFile {
                 CLUSTER,
                 lab.nodes(),
                 blockAfter,
-                lab.restartScript().section() + lab.repository().section() + pools(lab, secrets));
+                lab.restartScript().section()
+                        // Patroni's nodes archive without pgbaton-archive, which a backup section
+                        // requires.
+                        + (lab.plan().has(Extra.PATRONI) ? "" : lab.repository().section())
+                        + pools(lab, secrets));
     }
 
     /**

@@ -44,16 +44,16 @@ enum BenchFailure {
     }
 
     /**
-     * Ends the failure. A killed host boots with {@code node prepare}, and pgbaton itself restarts
-     * an old primary that is still running.
+     * Ends the failure. A killed host boots, and the failover manager itself restarts an old
+     * primary that is still running.
      */
-    void repair(Lab lab, String old) {
+    void repair(Lab lab, BenchedManager manager, String old) {
         switch (this) {
-            case KILLED -> lab.restart(old);
+            case KILLED -> manager.boot(lab, old);
             case SILENT -> lab.heal(old);
             case POWER_LOSS -> {
                 lab.heal(old);
-                lab.restart(old);
+                manager.boot(lab, old);
             }
             case FROZEN -> lab.thaw(old);
             case REGION_LOST -> LostRegion.heal(lab, old);

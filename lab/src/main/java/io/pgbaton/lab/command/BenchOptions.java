@@ -51,12 +51,16 @@ final class BenchOptions {
      * @throws LabFailure if one of them is invalid
      */
     void check() {
-        if (runs < 1) {
-            throw new LabFailure("--runs " + runs + " is out of range", "Specify 1 or more.");
-        }
+        requireRuns(runs);
         requireLongEnough("--silence", silence);
         requireLongEnough("--wal-receiver-timeout", walReceiverTimeout);
         json.check();
+    }
+
+    static void requireRuns(int runs) {
+        if (runs < 1) {
+            throw new LabFailure("--runs " + runs + " is out of range", "Specify 1 or more.");
+        }
     }
 
     private static void requireLongEnough(String option, int millis) {

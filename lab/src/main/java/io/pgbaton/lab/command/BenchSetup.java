@@ -40,7 +40,7 @@ record BenchSetup(
     List<String> lines() {
         String inserts =
                 "%d inserts per second on %d connections"
-                        .formatted(BenchCommand.PER_SECOND, BenchCommand.CONNECTIONS);
+                        .formatted(BenchSeries.PER_SECOND, BenchSeries.CONNECTIONS);
         return List.of(
                 "failure:  %s (%s)".formatted(failure.key(), failure.description()),
                 "DNS:      " + (dnsDown ? "down, servers are declared by host name" : "not used"),

@@ -6,7 +6,6 @@ import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.SwitchoverOrder;
 import io.pgbaton.lab.drill.BusyLoad;
-import io.pgbaton.lab.drill.Health;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.PostgresPrograms;
@@ -240,7 +239,7 @@ final class LabOptions {
                 "this lab only records the JVMs' AOT caches (once per build); a second lab follows for the actual run");
         try (first) {
             LabAdoption.adopt(first, "0s");
-            Health.await(first);
+            BenchedManager.initialOf(first).awaitHealth(first);
             SwitchoverOrder.give(first, first.primary().orElseThrow().name());
             SwitchoverOrder.awaitEnd(first);
         }

@@ -111,7 +111,7 @@ final class RestCommand implements Callable<Integer> {
                     "the measurement is invalid, because the primary changed in "
                             + String.join(", ", rest.moved()));
         }
-        DrillOutcome failover = BenchCommand.failOverFromHealth(lab);
+        DrillOutcome failover = BenchSeries.failOverFromHealth(lab);
         Screen.say(
                 "the host of %s was killed: the write gap was %d ms, with %s"
                         .formatted(

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.List;
 
 /**
  * A pgBackRest or WAL-G repository, as on a share that all hosts have mounted. Also provides its
@@ -139,6 +140,27 @@ public record ArchiveRepository(RunFolder run) {
                 """
                         .formatted(folder(), walG() ? walPush() : archivePush(side))
                 : "";
+    }
+
+    /** Returns the archiving settings of Patroni's nodes, which call pgBackRest directly. */
+    String settingsForPatroni() {
+        return there()
+                ? "archive_mode = on\narchive_timeout = 30s\narchive_command = '%s $PWD/%%p'\n"
+                        .formatted(archivePush(""))
+                : "";
+    }
+
+    /** Creates the stanza from a stopped node's data, for a cluster without a backup section. */
+    void createStanza(Path data) {
+        Commands.runAsPostgres(
+                "",
+                List.of(
+                        "pgbackrest",
+                        "--config=" + nodesFile(),
+                        "--stanza=orders",
+                        "--pg1-path=" + data,
+                        "--no-online",
+                        "stanza-create"));
     }
 
     private String archivePush(String side) {

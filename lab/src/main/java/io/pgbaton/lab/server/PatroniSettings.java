@@ -1,10 +1,32 @@
 package io.pgbaton.lab.server;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** The configuration files of a Patroni node. */
 final class PatroniSettings {
+
+    private static final String PARAMETERS =
+            """
+            max_connections = 100
+            max_wal_senders = 20
+            max_replication_slots = 10
+            wal_level = replica
+            wal_log_hints = on
+            hot_standby = on
+            wal_keep_size = 256MB
+            shared_buffers = 64MB
+            min_wal_size = 2MB
+            wal_receiver_timeout = 3s
+            wal_retrieve_retry_interval = 100ms
+            log_timezone = UTC
+            timezone = UTC
+            """;
+
+    private static final Pattern SETTING = Pattern.compile("(?m)^(\\w+) = ('[^']*'|\\S+)");
 
     private PatroniSettings() {}
 
@@ -14,18 +36,27 @@ final class PatroniSettings {
      *
      * <p>The timeouts are the shortest that Patroni accepts: {@code loop_wait + 2 * retry_timeout
      * <= ttl}.
+     *
+     * @param overrides lines of a postgresql.conf, which replace the lab's small settings
      */
-    static String dynamic() {
-        return """
-        {"ttl": 20, "loop_wait": 1, "retry_timeout": 3, "synchronous_mode": true,
-         "postgresql": {"use_pg_rewind": true, "use_slots": true, "parameters": {
-           "max_connections": 100, "max_wal_senders": 20, "max_replication_slots": 10,
-           "wal_level": "replica", "wal_log_hints": "on", "hot_standby": "on",
-           "wal_keep_size": "256MB", "shared_buffers": "64MB", "min_wal_size": "2MB",
-           "wal_receiver_timeout": "3s",
-           "wal_retrieve_retry_interval": "100ms",
-           "log_timezone": "UTC", "timezone": "UTC"}}}
-        """;
+    static String dynamic(String overrides) {
+        ObjectNode root =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("ttl", 20)
+                        .put("loop_wait", 1)
+                        .put("retry_timeout", 3)
+                        .put("synchronous_mode", true);
+        ObjectNode parameters =
+                root.putObject("postgresql")
+                        .put("use_pg_rewind", true)
+                        .put("use_slots", true)
+                        .put("remove_data_directory_on_rewind_failure", true)
+                        .putObject("parameters");
+        SETTING.matcher(PARAMETERS + overrides)
+                .results()
+                .forEach(line -> parameters.put(line.group(1), line.group(2).replace("'", "")));
+        return root.toString();
     }
 
     /** Returns the Patroni configuration file of one node. */

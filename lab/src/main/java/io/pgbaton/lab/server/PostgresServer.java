@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,14 +79,21 @@ public record PostgresServer(
      * it.
      */
     private void prepareForPatroni(Path folder, String etcd) {
+        ArchiveRepository repository = new ArchiveRepository(run);
         if (upstream.isEmpty()) {
             copyTemplate();
-            write("patroni.dynamic.json", PatroniSettings.dynamic());
+            write(
+                    "patroni.dynamic.json",
+                    PatroniSettings.dynamic(
+                            new BusyProfile(run).settings() + repository.settingsForPatroni()));
         }
         Path passFile = folder.resolve("pgpass");
         Secrets.writePrivately(
                 patroniFile(), PatroniSettings.node(this, etcd, data(), sockets(), passFile), true);
         Machine.giveToPostgres(folder);
+        if (upstream.isEmpty() && repository.there()) {
+            repository.createStanza(data());
+        }
     }
 
     /**
@@ -120,6 +128,14 @@ public record PostgresServer(
         } catch (SQLException e) {
             return "28P01".equals(e.getSQLState());
         }
+    }
+
+    /** Patroni starts an old primary only after its crash recovery and rewind. */
+    @Override
+    public Duration patience() {
+        return patroni != null && new BusyProfile(run).enabled()
+                ? Duration.ofMinutes(8)
+                : Server.super.patience();
     }
 
     /**
