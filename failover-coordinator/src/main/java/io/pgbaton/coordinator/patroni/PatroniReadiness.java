@@ -14,6 +14,7 @@ import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.patroni.PatroniFitness;
 import io.pgbaton.operations.patroni.PatroniState;
 import io.pgbaton.operations.readiness.AllowedDifferences;
+import io.pgbaton.operations.readiness.AsynchronousSubscription;
 import io.pgbaton.operations.readiness.Headroom;
 import io.pgbaton.operations.readiness.HeadroomReader;
 import io.pgbaton.operations.readiness.ManagedBy;
@@ -80,7 +81,9 @@ final class PatroniReadiness {
      */
     void checkAsync(Topology topology, PatroniState patroni, Optional<String> unread) {
         if (since.claimIfDue(this, EVERY)) {
-            Thread.ofVirtual().name("patroni-readiness").start(() -> queryMembers(patroni));
+            Thread.ofVirtual()
+                    .name("patroni-readiness")
+                    .start(() -> queryMembers(patroni, topology.primary()));
         }
         List<ReadinessFinding> found =
                 new ArrayList<>(PatroniFitness.of(context.spec(), topology.primary(), patroni));
@@ -101,7 +104,7 @@ final class PatroniReadiness {
      * Queries each server and each member's REST API for problems. A server that does not respond
      * is skipped, because other alerts report it.
      */
-    private void queryMembers(PatroniState patroni) {
+    private void queryMembers(PatroniState patroni, String primary) {
         Map<String, List<ReadinessFinding>> found = new TreeMap<>();
         Map<String, NodeProfile> profiles = new TreeMap<>();
         ProfileReader reader = new ProfileReader(PATIENCE);
@@ -112,9 +115,14 @@ final class PatroniReadiness {
                 ServerSettings settings = new SettingsReader(PATIENCE).read(session);
                 WalRetention wal = new WalRetentionReader(PATIENCE).read(session);
                 Headroom headroom = new HeadroomReader(PATIENCE).read(session);
-                found.put(
-                        node.name(),
-                        Readiness.ofServer(spec, node.name(), settings, wal, headroom));
+                List<ReadinessFinding> own =
+                        new ArrayList<>(
+                                Readiness.ofServer(spec, node.name(), settings, wal, headroom));
+                found.put(node.name(), own);
+                if (node.name().equals(primary)) {
+                    AsynchronousSubscription.read(session, PATIENCE)
+                            .forEach(one -> own.add(ReadinessFinding.weak(primary, one.message())));
+                }
                 reader.begin(session);
                 profiles.put(node.name(), reader.read(session));
             } catch (NodeException e) {

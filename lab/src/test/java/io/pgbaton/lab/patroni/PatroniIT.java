@@ -2,6 +2,7 @@ package io.pgbaton.lab.patroni;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.store.Key;
@@ -140,6 +141,28 @@ class PatroniIT {
                         "^If pg\\d died now, pg\\d could take over. Patroni would promote a standby automatically after about 20 s, .* survives the failure. No confirmed commit would be lost\\.")
                 .contains("Patroni promotes synchronous standbys only");
         assertThat(unasked.outputAsLine()).contains("would fail over automatically is unknown");
+    }
+
+    @Test
+    @Order(1)
+    @Tag("long-recovery")
+    void shouldReportASubscriptionThatCanLoseRows() {
+        // Given
+        PostgresServer primary = lab.primary().orElseThrow();
+
+        // When
+        primary.asSuperuser(
+                "create subscription feed connection '' publication feed with (connect = false, slot_name = none)");
+
+        // Then
+        await().atMost(SOON)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(
+                        () ->
+                                assertThat(LabAdoption.status(lab))
+                                        .contains(
+                                                "alter subscription feed set (synchronous_commit = on)"));
+        primary.asSuperuser("drop subscription feed");
     }
 
     @Test
