@@ -51,6 +51,8 @@ class RecycledWalIT {
         Path checkpointSegment = writeWalAfterACheckpoint(old);
         lab.cut(old.name());
         awaitReplacement(old);
+        // The shutdown would wait for these until wal_sender_timeout.
+        old.asSuperuser("select pg_terminate_backend(pid) from pg_stat_replication");
         lab.stop(old.name());
         lab.heal(old.name());
         assertThat(checkpointSegment).doesNotExist();
