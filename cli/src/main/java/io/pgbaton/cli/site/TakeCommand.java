@@ -11,7 +11,10 @@ import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.operations.requests.SiteRequests;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -73,7 +76,7 @@ final class TakeCommand extends ClusterCommand {
     @Mixin private final Author author = new Author();
 
     private final JournalSteps steps;
-    private boolean reported;
+    private final Set<String> reported = new HashSet<>();
 
     TakeCommand(Pgbaton top) {
         super(top);
@@ -121,11 +124,16 @@ final class TakeCommand extends ClusterCommand {
         return ended;
     }
 
-    /** Prints the pre-flight checks the first time, and again if the request is refused. */
+    /** Prints each pre-flight check once, and all of them again if the request is refused. */
     private void printReport(SiteActivationRequest order) {
-        if (!top().json() && (!reported || order.state() == SiteActivationRequest.State.REFUSED)) {
-            steps.printChecks(order.checks());
-            reported = true;
+        if (!top().json()) {
+            boolean refused = order.state() == SiteActivationRequest.State.REFUSED;
+            List<SwitchoverReport.Check> due =
+                    order.checks().stream()
+                            .filter(check -> refused || !reported.contains(check.name()))
+                            .toList();
+            steps.printChecks(due);
+            due.forEach(check -> reported.add(check.name()));
         }
     }
 
