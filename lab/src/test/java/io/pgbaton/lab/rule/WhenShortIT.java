@@ -105,7 +105,11 @@ class WhenShortIT {
     @Tag("long-recovery")
     void shouldExplainWhyAPromotedStandbyWaitsAndAcceptWritesOnceTheClusterMayDegrade() {
         // Given
-        LabAdoption.reapply(lab, text -> text.replace("shrinkAfter: 10s", "shrinkAfter: 1s"));
+        LabAdoption.reapply(
+                lab,
+                text ->
+                        text.replace("shrinkAfter: 10s", "shrinkAfter: 1s")
+                                .replace("blockAfter:", "waitForPrimary: 0s, blockAfter:"));
         String first = topology().primary();
         List<String> standbys = List.copyOf(topology().rule().voters());
         String last = standbys.getFirst();
