@@ -41,7 +41,12 @@ abstract class OperatorImportTest {
     @Order(1)
     void shouldNameWhatItCannotCopyAndThenRestoreADumpAsTheOwnerThroughAFailover() {
         // Given
-        COPY.create("postgres: 15", "imageTag: versions", "nodes: 2", "import: { secret: source }");
+        COPY.create(
+                "postgres: 15",
+                "imageTag: versions",
+                "nodes: 2",
+                "failover: { waitForPrimary: 0s }",
+                "import: { secret: source }");
         COPY.awaitCondition("Ready", "False ImportFailed");
         assertThat(COPY.condition("Ready"))
                 .contains("must be declared in spec.databases: pg_buffercache");
