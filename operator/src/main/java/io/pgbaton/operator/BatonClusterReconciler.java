@@ -17,7 +17,6 @@ import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.BatonClusterStatus;
 import io.pgbaton.operator.status.Observation;
-import io.pgbaton.operator.status.StatusEvents;
 import io.pgbaton.operator.status.StatusReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,7 +72,8 @@ public class BatonClusterReconciler implements Reconciler<BatonCluster>, Cleaner
             }
             return UpdateControl.<BatonCluster>noUpdate().rescheduleAfter(POLL);
         }
-        StatusEvents.between(resource.getStatus(), status)
+        cluster.events()
+                .between(resource.getStatus(), status)
                 .forEach(
                         notice ->
                                 plane.objects()

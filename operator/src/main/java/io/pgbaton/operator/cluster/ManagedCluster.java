@@ -18,6 +18,7 @@ import io.pgbaton.operator.status.Observation;
 import io.pgbaton.operator.status.PodGroup;
 import io.pgbaton.operator.status.PodResults;
 import io.pgbaton.operator.status.Rollout;
+import io.pgbaton.operator.status.StatusEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class ManagedCluster {
     private final ControlPlane plane;
     private final RolloutSteps steps;
     private final QuietPeriod quiet = new QuietPeriod();
+    private final StatusEvents events = new StatusEvents();
     private final PodMetadata metadata;
     private final NodePlacement placement;
     private MountedFiles.@Nullable Stored files;
@@ -66,6 +68,10 @@ public final class ManagedCluster {
 
     public QuietPeriod quietPeriod() {
         return quiet;
+    }
+
+    public StatusEvents events() {
+        return events;
     }
 
     public Observation reconcile(BatonCluster resource) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Derives Kubernetes events from a change of a resource's status. */
+/** Derives Kubernetes events from the changes of one resource's status. */
 public final class StatusEvents {
 
     /** The conditions whose status True is the normal state. */
@@ -21,10 +21,11 @@ public final class StatusEvents {
     /** One event. */
     public record Notice(boolean warning, String reason, String message) {}
 
-    private StatusEvents() {}
+    /** The last known primary. The status names none while etcd is unavailable. */
+    private @Nullable String primary;
 
-    public static List<Notice> between(
-            @Nullable BatonClusterStatus before, BatonClusterStatus after) {
+    /** Returns the events for the next change of the status. */
+    public List<Notice> between(@Nullable BatonClusterStatus before, BatonClusterStatus after) {
         List<Notice> notices = new ArrayList<>();
         if (before == null) {
             return after
@@ -34,17 +35,15 @@ public final class StatusEvents {
                     .stream()
                     .toList();
         }
-        if (before.primary() != null
-                && after.primary() != null
-                && !after.primary().equals(before.primary())) {
+        if (before.primary() != null) {
+            primary = before.primary();
+        }
+        if (primary != null && after.primary() != null && !after.primary().equals(primary)) {
             notices.add(
                     new Notice(
                             false,
                             "PrimaryChanged",
-                            after.primary()
-                                    + " has replaced "
-                                    + before.primary()
-                                    + " as the primary."));
+                            after.primary() + " has replaced " + primary + " as the primary."));
         }
         if (!after.lastBackup().equals(before.lastBackup())
                 && isBackedUp(before)

@@ -48,7 +48,7 @@ class StatusReportTest {
 
         // Then
         assertThat(refused.summary()).isEqualTo("InvalidSpec");
-        assertThat(StatusEvents.between(resource.getStatus(), refused))
+        assertThat(new StatusEvents().between(resource.getStatus(), refused))
                 .containsExactly(
                         new StatusEvents.Notice(
                                 true, "InvalidSpec", "Accepted is False: too large"));
