@@ -20,9 +20,17 @@ public record ServerInstance(long startedMicros, String socket, String peer, Str
     public static final String SOCKET_SQL =
             "concat(host(inet_server_addr()), ' ', current_setting('port'))";
 
-    /** Returns whether both values describe the same running server. */
+    /**
+     * Returns whether both values describe the same running server. Two servers that are started
+     * together can have the same start time, and then differ in their start tokens. An empty token
+     * proves no difference, because {@code ALTER SYSTEM RESET ALL} removes it from a running
+     * server.
+     */
     public boolean sameRun(ServerInstance other) {
-        return startedMicros == other.startedMicros;
+        return startedMicros == other.startedMicros
+                && (startToken.equals(other.startToken)
+                        || startToken.isEmpty()
+                        || other.startToken.isEmpty());
     }
 
     /**

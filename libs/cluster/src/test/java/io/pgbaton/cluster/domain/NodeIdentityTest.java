@@ -11,10 +11,20 @@ class NodeIdentityTest {
     private static final ServerInstance SERVER = server(100, "192.0.2.1 5432", "192.0.2.1");
 
     @Test
-    void shouldRecognizeARunOfAServerByItsStartTimeAlone() {
+    void shouldRecognizeARunOfAServerAtAnyAddress() {
         // When, Then
         assertThat(SERVER.sameRun(server(100, "192.0.2.2 5432", "192.0.2.2"))).isTrue();
         assertThat(SERVER.sameRun(server(101, "192.0.2.1 5432", "192.0.2.1"))).isFalse();
+    }
+
+    @Test
+    void shouldRecognizeARunOfAServerThatHasLostItsStartToken() {
+        // Given
+        ServerInstance recorded = new ServerInstance(100, "192.0.2.1 5432", "192.0.2.1", "a");
+
+        // When, Then
+        assertThat(recorded.sameRun(SERVER)).isTrue();
+        assertThat(SERVER.sameRun(recorded)).isTrue();
     }
 
     @Test
