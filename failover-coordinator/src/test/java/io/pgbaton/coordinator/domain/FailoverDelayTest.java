@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.domain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.coordinator.decider.DeciderFixture;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +44,33 @@ class FailoverDelayTest {
                             assertThat(delay.nodes()).containsOnlyKeys("pg3");
                         });
         assertThat(forPrimary(fixture, limit)).isEmpty();
+    }
+
+    @Test
+    void shouldNotCountAStandbyThatMustBeReclonedUntilItIsAVoterAgain() {
+        // Given
+        List<EpochRecord> epochs =
+                List.of(
+                        new EpochRecord(
+                                topology.epoch(),
+                                EpochRecord.Outcome.SEALED,
+                                null,
+                                null,
+                                List.of("pg3")));
+        Function<Topology, Optional<FailoverDelay>> delay =
+                current ->
+                        FailoverDelay.forPrimary(
+                                fixture.context.spec(),
+                                current,
+                                epochs,
+                                fixture.evidence(),
+                                Duration.ZERO);
+
+        // When, Then
+        assertThat(delay.apply(Fixtures.topology(Fixtures.rule(4, "pg1", 1, "pg2"))))
+                .map(FailoverDelay::nodes)
+                .contains(Map.of("pg3", "must be re-cloned"));
+        assertThat(delay.apply(topology)).isEmpty();
     }
 
     @ParameterizedTest

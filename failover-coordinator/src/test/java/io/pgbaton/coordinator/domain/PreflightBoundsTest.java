@@ -49,6 +49,21 @@ class PreflightBoundsTest {
     }
 
     @Test
+    void shouldRefuseIfClientsWouldWaitForTheReplayOfARequiredVoter() {
+        // Given
+        standby("pg3", "streaming", RECEIVED - Lag.MOST - 1, 170011);
+
+        // When, Then
+        assertThat(report("pg2").checks())
+                .filteredOn(check -> !check.passed())
+                .singleElement()
+                .extracting(SwitchoverReport.Check::detail)
+                .asString()
+                .startsWith("pg3 ")
+                .endsWith("; clients would have to wait for that replay");
+    }
+
+    @Test
     void shouldAcceptACandidateJustWithinTheLagLimit() {
         // Given
         primary(170011, NodeStates.sender("pg2", Lag.MOST));
