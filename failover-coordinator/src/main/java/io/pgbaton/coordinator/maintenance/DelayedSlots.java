@@ -21,26 +21,11 @@ import org.jboss.logging.Logger;
 /**
  * Keeps the WAL that a delayed standby has not received yet on every promotable node, in the slot
  * {@code pgbaton_delayed_<node>}. After a role change such a standby does not stream until its
- * delay has passed, and the role may change again meanwhile. Nothing streams through these slots,
- * so they are maintained in sessions that take no lock.
+ * delay has passed, and the role may change again meanwhile.
  */
 final class DelayedSlots {
 
     private static final Logger LOG = Logger.getLogger(DelayedSlots.class);
-
-    /**
-     * Creates and advances one slot, and recreates it if it was invalidated. The slot is created
-     * only if {@code max_replication_slots} still leaves room for the next epoch's slots.
-     */
-    private static final String KEEP =
-            """
-            select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = %1$s and wal_status = 'lost';
-            select pg_create_physical_replication_slot(%1$s, true)
-             where not exists (select from pg_replication_slots where slot_name = %1$s)
-               and (select count(*) from pg_replication_slots where slot_name !~ '^pgbaton_[0-9]+_') + %3$d
-                   <= current_setting('max_replication_slots')::int;
-            select pg_replication_slot_advance(slot_name, '%2$s') from pg_replication_slots where slot_name = %1$s and restart_lsn < '%2$s'
-            """;
 
     private static final String DROP_OTHERS =
             "select pg_drop_replication_slot(slot_name) from pg_replication_slots where starts_with(slot_name, '%s') and slot_name not in %s";
@@ -92,11 +77,7 @@ final class DelayedSlots {
             session.query(DROP_OTHERS.formatted(SlotNames.DELAYED, Sql.literals(kept)), step);
             for (Map.Entry<String, Lsn> slot : needed.entrySet()) {
                 session.query(
-                        KEEP.formatted(
-                                Sql.literal(slot.getKey()),
-                                slot.getValue(),
-                                access.spec().allNodes().size() + 1),
-                        step);
+                        RetentionSlot.keep(slot.getKey(), slot.getValue(), access.spec()), step);
             }
         }
         if (kept.size() == 1) {

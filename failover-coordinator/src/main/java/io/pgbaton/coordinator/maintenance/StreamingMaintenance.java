@@ -54,6 +54,7 @@ public final class StreamingMaintenance implements AutoCloseable {
 
     private static final Duration ARCHIVE_LATEST = Duration.ofSeconds(30);
     private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+    private static final Duration ARCHIVE_SLOTS_AGAIN = Duration.ofSeconds(30);
 
     private static final Duration LOGIN_AGAIN = Duration.ofSeconds(5);
     private static final Duration TIMEOUTS_LATEST = Duration.ofMinutes(2);
@@ -71,6 +72,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final RejoinedNodes rejoinedNodes;
     private final HeldStandbys held;
     private final DelayedSlots slots = new DelayedSlots();
+    private final ArchiveSlots archiveSlots = new ArchiveSlots();
     private final ReplicationLoginChange logins = new ReplicationLoginChange();
     private final ReceiverTimeouts receiverTimeouts = new ReceiverTimeouts(System::nanoTime);
     private final NodeDialer dialer;
@@ -171,6 +173,17 @@ public final class StreamingMaintenance implements AutoCloseable {
                 "delayed-slots",
                 SLOTS_AGAIN,
                 () -> slots.maintain(context.access(promise), evidence));
+        boolean upgrading =
+                book.requests().majorUpgrade().filter(upgrade -> !upgrade.hasEnded()).isPresent();
+        chores.runInBackground(
+                "archive-slots",
+                ARCHIVE_SLOTS_AGAIN,
+                () ->
+                        archiveSlots.maintain(
+                                context.access(promise),
+                                topology.primary(),
+                                upgrading,
+                                node -> evidence.state(node).isPresent()));
         chores.runInBackground(
                 "removed-slots",
                 SLOTS_AGAIN,

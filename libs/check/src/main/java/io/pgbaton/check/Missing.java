@@ -101,7 +101,7 @@ final class Missing {
                                                         .names()
                                                         .contains(slot.name()))
                         .map(WalRetention.Slot::name)
-                        .filter(slot -> !present.contains(slot))
+                        .filter(slot -> !present.contains(slot) && !slot.equals(SlotNames.ARCHIVE))
                         .toList();
         if (!slots.isEmpty()) {
             notes.unknown(

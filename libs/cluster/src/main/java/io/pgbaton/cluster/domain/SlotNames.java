@@ -15,6 +15,9 @@ public final class SlotNames {
      */
     public static final String OTHER_SITE = "pgbaton_site";
 
+    /** The slot that retains the WAL that the primary has not archived yet. */
+    public static final String ARCHIVE = "pgbaton_archive";
+
     /** The prefix of the slots that retain WAL for a delayed standby on the other nodes. */
     public static final String DELAYED = "pgbaton_delayed_";
 

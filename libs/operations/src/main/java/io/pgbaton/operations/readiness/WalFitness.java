@@ -130,7 +130,9 @@ final class WalFitness {
             }
         }
         boolean upgrade = UPGRADE.matcher(slot.name()).lookingAt();
-        if (slot.kept() <= (slot.active() || upgrade ? warningThreshold() : OF_AN_ABSENCE)) {
+        boolean archive = slot.name().equals(SlotNames.ARCHIVE);
+        if (slot.kept()
+                <= (slot.active() || upgrade || archive ? warningThreshold() : OF_AN_ABSENCE)) {
             return Optional.empty();
         }
         String keeps = "retains " + megabytes(slot.kept()) + " of WAL for ";
@@ -148,6 +150,13 @@ final class WalFitness {
                                             keeper == ManagedBy.PGBATON
                                                     ? ", or remove it from the cluster file"
                                                     : ""));
+        }
+        if (archive) {
+            return Optional.of(
+                    keeps
+                            + "the WAL archive, which is behind"
+                            + bound
+                            + ": check the primary's archiver");
         }
         if (upgrade) {
             return Optional.of(

@@ -23,10 +23,9 @@ import java.util.Optional;
 final class NodeRelease {
 
     /** Only the decider advances these slots, so without it they would retain WAL forever. */
-    private static final String DROP_DELAYED_SLOTS =
-            "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active and starts_with(slot_name, "
-                    + Sql.literal(SlotNames.DELAYED)
-                    + ")";
+    private static final String DROP_RETENTION_SLOTS =
+            "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active and (starts_with(slot_name, %s) or slot_name = %s)"
+                    .formatted(Sql.literal(SlotNames.DELAYED), Sql.literal(SlotNames.ARCHIVE));
 
     private final ClusterSpec spec;
     private final Topology topology;
@@ -90,7 +89,7 @@ final class NodeRelease {
                 return Optional.of(
                         node.name() + " is no longer " + (primary ? "the primary" : "a standby"));
             }
-            session.execute(DROP_DELAYED_SLOTS);
+            session.execute(DROP_RETENTION_SLOTS);
             session.raisePromise();
             session.set(
                     RemovalMarker.SETTING,

@@ -235,6 +235,30 @@ class ReadinessTest {
                 .containsExactly("pg2: has a TLS certificate that expires on 2026-12-15; renew it");
     }
 
+    @Test
+    void shouldReportTheSlotForUnarchivedWalOnlyIfTheArchiverIsFarBehind() {
+        // Given
+        put(1, Fit.node(1).keeping(archiveSlot(500L << 20)));
+        List<String> usual = readiness().messages();
+
+        // When
+        put(1, Fit.node(1).keeping(archiveSlot(50L << 30)));
+
+        // Then
+        assertThat(usual).noneMatch(text -> text.contains("of WAL"));
+        assertThat(readiness().messages())
+                .anyMatch(text -> text.contains("for the WAL archive, which is behind"));
+    }
+
+    private static WalRetention archiveSlot(long kept) {
+        return new WalRetention(
+                0,
+                List.of(
+                        new WalRetention.Slot(
+                                "pgbaton_archive", false, kept, null, "reserved", null)),
+                null);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"pgbaton_7_pg3", "pgbaton_delayed_pg3"})
     void shouldNotReportARunningDelayedStandbyAsDown(String slot) {
