@@ -43,7 +43,7 @@ RUN if [ "$POSTGRES_SOURCE" = pgdg ]; then \
         echo 'deb [signed-by=/usr/share/postgresql-common/pgdg/apt.postgresql.org.asc] https://apt.postgresql.org/pub/repos/apt trixie-pgdg main' \
             >/etc/apt/sources.list.d/pgdg.list; \
     fi \
-    && install-packages postgresql-17 pgbackrest
+    && install-packages postgresql-17 pgbackrest zstd
 
 # Debian has only version 17. One image has all versions, because a major upgrade needs the programs of two.
 FROM postgresql AS node-packages

@@ -5,7 +5,7 @@
 suite=trixie
 packages=(
     postgresql-17 etcd-server etcd-client pgbouncer tini iproute2 iptables procps
-    patroni python3-etcd pgpool2 pgbackrest
+    patroni python3-etcd pgpool2 pgbackrest zstd
     openjdk-25-jdk-headless ca-certificates ca-certificates-java rpm
 )
 # Needed only for the tests beyond the core suite, about 500 MB: repmgr, HAProxy, a browser, Ansible and Prometheus.

@@ -51,6 +51,8 @@ public record ArchiveRepository(RunFolder run) {
             """
             [global]
             log-level-file=off
+            compress-type=zst
+            process-max=4
             lock-path=%1$s/lock-%2$s
             """;
 
@@ -69,6 +71,13 @@ public record ArchiveRepository(RunFolder run) {
             pg1-host-key-file=%1$s/%2$s.key
             pg1-host-ca-file=%1$s/ca.crt
             """;
+
+    /**
+     * The options for parallel archiving. The nodes share a configuration file, but each needs its
+     * own directories.
+     */
+    private static final String ASYNCHRONOUS =
+            "--archive-async --pg1-path=$PWD --spool-path=$PWD/../spool --lock-path=$PWD/../spool";
 
     private static final String WAL_G = "wal-g.json";
 
@@ -138,7 +147,9 @@ public record ArchiveRepository(RunFolder run) {
                 archive_timeout = 30s
                 archive_command = '%s/pgbaton-archive "%%p" %s'
                 """
-                        .formatted(folder(), walG() ? walPush() : archivePush(side))
+                        .formatted(
+                                folder(),
+                                walG() ? walPush() : archivePush(side) + " " + ASYNCHRONOUS)
                 : "";
     }
 

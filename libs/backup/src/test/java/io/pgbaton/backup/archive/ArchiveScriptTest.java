@@ -119,6 +119,31 @@ class ArchiveScriptTest {
         assertThat(ended.status()).isEqualTo(status);
     }
 
+    /** The shell stands in for the process that pgBackRest leaves behind in asynchronous mode. */
+    @Test
+    void shouldStopOnlyItsOwnBackgroundArchiverWhenTheEpochEnds() throws Exception {
+        // Given
+        Process own = backgroundArchiver(data);
+        Process other = backgroundArchiver(data.resolve("other"));
+        settings("3 2", "4_99");
+
+        // When
+        archive("00000002000000000000000A", "true");
+
+        // Then
+        own.getOutputStream().close();
+        other.getOutputStream().close();
+        assertThat(own.waitFor()).isEqualTo(128 + 15);
+        assertThat(other.waitFor()).isZero();
+    }
+
+    private static Process backgroundArchiver(Path of) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-c", "read -r _ || :", "archive-push:async");
+        builder.environment().put("PGDATA", of.toString());
+        return builder.start();
+    }
+
     private void settings(String granted, String promised) throws IOException {
         Files.writeString(
                 data.resolve("postgresql.auto.conf"),
