@@ -54,6 +54,7 @@
             <configuration>
               <includes>
                 <include>io/pgbaton/backup/ArchivingPrimary.class</include>
+                <include>io/pgbaton/backup/Memory*.class</include>
               </includes>
             </configuration>
           </execution>

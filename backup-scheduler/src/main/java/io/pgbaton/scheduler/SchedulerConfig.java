@@ -38,6 +38,13 @@ public interface SchedulerConfig {
     @WithDefault("false")
     boolean immediateFirstBackup();
 
+    /**
+     * Returns the most archived WAL that is read per second and cluster to detect corruption, in
+     * uncompressed MB. With 0, no segment is downloaded, and only missing ones are detected.
+     */
+    @WithDefault("100")
+    int walCheckRate();
+
     /** Returns the connection settings for etcd. */
     Etcd etcd();
 

@@ -152,6 +152,7 @@ public class SchedulerService {
                 publish,
                 config.drill().folder(),
                 config.immediateFirstBackup(),
+                config.walCheckRate(),
                 Clock.systemUTC());
     }
 }

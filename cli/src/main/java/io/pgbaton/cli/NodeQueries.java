@@ -1,9 +1,15 @@
 package io.pgbaton.cli;
 
+import io.pgbaton.backup.BackupException;
+import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.archive.ArchivingRequirements;
+import io.pgbaton.backup.plan.RunningCluster;
+import io.pgbaton.backup.restore.ArchiverWait;
 import io.pgbaton.backup.restore.LastSegment;
+import io.pgbaton.backup.restore.Restore;
 import io.pgbaton.backup.restore.TablespacesNotSupported;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeDialer;
@@ -16,6 +22,7 @@ import io.pgbaton.operations.upgrade.UpgradeSurvey;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +53,39 @@ public final class NodeQueries {
     /** Makes the primary archive the WAL that it has written so far, and returns whether it did. */
     public static boolean archiveLatestWal(ClusterSpec spec, String primary) {
         return ask(dialer -> LastSegment.archive(dialer, spec, primary, TIMEOUT));
+    }
+
+    /** Returns the cluster's timeline and, if its primary responds, its system identifier. */
+    public static RunningCluster identify(ClusterSpec spec, Topology topology) {
+        String system = null;
+        if (spec.node(topology.primary()).isPresent()) {
+            try {
+                system =
+                        ask(dialer ->
+                                        PrimaryServer.query(
+                                                dialer, spec, topology.primary(), TIMEOUT))
+                                .system();
+            } catch (BackupException e) {
+                // The restore then assumes that the repository is this cluster's.
+            }
+        }
+        return new RunningCluster(topology.timeline(), system);
+    }
+
+    /**
+     * Returns the archiver of a primary, or one that never delivers a file if there is no primary.
+     */
+    public static Restore.Archiver archiver(ClusterSpec spec, Optional<String> primary) {
+        return (file, arrived) ->
+                primary.filter(node -> spec.node(node).isPresent())
+                        .map(
+                                node ->
+                                        ask(
+                                                dialer ->
+                                                        new ArchiverWait(
+                                                                        dialer, spec, node, TIMEOUT)
+                                                                .await(file, arrived)))
+                        .orElse(false);
     }
 
     /** Returns whether the node reports any tablespaces; false if it does not respond. */

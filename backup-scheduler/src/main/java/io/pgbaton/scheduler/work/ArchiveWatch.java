@@ -114,6 +114,7 @@ final class ArchiveWatch implements Runnable {
                             AlertKind.ARCHIVE_BEHIND,
                             AlertKind.BACKUP_FAILED,
                             AlertKind.DRILL_FAILED,
+                            AlertKind.WAL_CHECK_FAILED,
                             AlertKind.WAL_MISSING)
                     .forEach(context::clear);
             return;

@@ -18,6 +18,8 @@ import java.util.function.Consumer;
  * @param events receives the result of each run
  * @param drills a directory with free space for a copy of the whole cluster
  * @param immediateFirstBackup whether the first backup is taken without waiting for the schedule
+ * @param walCheckRate the most MB of archived WAL that are read per second to find damage; 0 for
+ *     none
  */
 public record BackupContext(
         String cluster,
@@ -27,6 +29,7 @@ public record BackupContext(
         Consumer<Event> events,
         Path drills,
         boolean immediateFirstBackup,
+        int walCheckRate,
         InstantSource clock) {
 
     /** The timeout for each response from a node. */

@@ -2,15 +2,18 @@ package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.host.DrillDirectory;
+import io.pgbaton.backup.plan.RunningCluster;
 import io.pgbaton.backup.restore.ArchiverWait;
 import io.pgbaton.backup.restore.CopyVerifier;
 import io.pgbaton.backup.restore.Heartbeats;
 import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.RestoreGoal;
 import io.pgbaton.backup.restore.Restored;
 import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.request.BackupRun;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.DrillCompleted;
 import io.pgbaton.events.DrillFailed;
@@ -42,14 +45,16 @@ final class DrillJob implements Job {
         Restore restore =
                 new Restore(
                         spec,
-                        topology.timeline(),
+                        RestoreGoal.copy(
+                                RecoveryTarget.LATEST,
+                                new RunningCluster(topology.timeline(), null)),
                         progress,
                         new ArchiverWait(
                                 context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT));
         List<BackupRun.DrillResult> proofs = new ArrayList<>();
         for (BackupTool repository : restore.repositories()) {
             try (DrillDirectory folder = DrillDirectory.createIn(context.drills())) {
-                Restored copy = restore.restoreFrom(repository, folder.data(), null);
+                Restored copy = restore.restoreFrom(List.of(repository), folder.data());
                 progress.accept("verifying all pages");
                 CopyVerifier.check(copy);
                 proofs.add(proved(copy, last));

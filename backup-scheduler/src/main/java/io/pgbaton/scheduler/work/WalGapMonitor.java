@@ -2,6 +2,8 @@ package io.pgbaton.scheduler.work;
 
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.backup.archive.ArchiveListing;
+import io.pgbaton.backup.archive.ArchivedWal;
 import io.pgbaton.backup.archive.PrimaryWalState;
 import io.pgbaton.backup.archive.Repository;
 import io.pgbaton.backup.tool.BackupTool;
@@ -9,6 +11,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.request.BackupRun;
 import io.pgbaton.cluster.domain.request.RunKind;
+import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.ClusterView;
@@ -18,11 +21,15 @@ import io.pgbaton.operations.requests.EtcdOperations;
 import io.pgbaton.operations.requests.OperationRequest;
 import io.pgbaton.operations.requests.RequestFailedException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that the repository has all WAL since the newest backup, and that the WAL is intact. If
  * not, raises {@code wal-missing} and requests a backup, which gives recovery a new starting point.
- * Runs on its own thread, because it reads every segment once.
+ * Raises {@code wal-check-failed} if it cannot check. Runs on its own thread, because it reads
+ * every segment once.
  */
 final class WalGapMonitor implements Runnable {
 
@@ -43,11 +51,22 @@ final class WalGapMonitor implements Runnable {
      */
     private static final Duration AGAIN = Duration.ofSeconds(15);
 
+    /** A check that keeps failing for this long raises an alert. */
+    private static final Duration FAILING = Duration.ofMinutes(5);
+
+    /**
+     * The pause after a listing is at least this many times as long, so that a large archive is not
+     * listed continuously.
+     */
+    private static final int LISTING_FACTOR = 4;
+
     private final BackupContext context;
     private final Supplier<Optional<ClusterView>> view;
+    private final Function<Backup, BackupTool> tools;
+    private final Predicate<Duration> sleep;
 
-    /** The WAL files already verified as intact, by repository. */
-    private final Map<String, Set<String>> sound = new HashMap<>();
+    /** The verifier of each repository. A repository at a new location gets a new one. */
+    private final Map<List<Object>, WalVerifier> verifiers = new HashMap<>();
 
     /**
      * Caches the tablespace OIDs of the newest backup, because a backup's description can be large.
@@ -57,25 +76,39 @@ final class WalGapMonitor implements Runnable {
     private @Nullable String suspected;
     private @Nullable String told;
 
+    private @Nullable Instant failingSince;
+
+    /** The delay until the next check, if the current one finds nothing wrong. */
+    private Duration pause = EVERY;
+
     WalGapMonitor(BackupContext context, Supplier<Optional<ClusterView>> view) {
+        this(context, view, BackupTool::of, Wait::sleep);
+    }
+
+    WalGapMonitor(
+            BackupContext context,
+            Supplier<Optional<ClusterView>> view,
+            Function<Backup, BackupTool> tools,
+            Predicate<Duration> sleep) {
         this.context = context;
         this.view = view;
+        this.tools = tools;
+        this.sleep = sleep;
     }
 
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            Duration pause = AGAIN;
+            Duration next = AGAIN;
             try {
-                pause = view.get().map(this::check).orElse(AGAIN);
+                next = view.get().map(this::check).orElse(AGAIN);
             } catch (BackupException e) {
-                // A backup or ArchiveWatch reports the same failure.
-                LOG.debugf(
-                        "WAL archive gap check failed cluster=%s cause=%s", context.cluster(), e);
+                // Other alerts report a primary that does not respond.
+                LOG.debugf("WAL archive check postponed cluster=%s cause=%s", context.cluster(), e);
             } catch (RuntimeException e) {
-                LOG.errorf(e, "WAL archive gap check failed cluster=%s", context.cluster());
+                LOG.errorf(e, "WAL archive check failed cluster=%s", context.cluster());
             }
-            Wait.sleep(AlertClock.toRealTime(pause));
+            Wait.sleep(AlertClock.toRealTime(next));
         }
     }
 
@@ -98,15 +131,22 @@ final class WalGapMonitor implements Runnable {
                         topology.timeline(),
                         BackupContext.TIMEOUT);
         String gap = null;
-        for (BackupTool tool : BackupTool.of(spec.backup()).repositories()) {
-            if (gap == null) {
-                gap = gap(tool, Repository.read(tool, sent), sent);
+        pause = EVERY;
+        try {
+            for (BackupTool tool : tools.apply(spec.backup()).repositories()) {
+                if (gap == null) {
+                    gap = gap(tool, verifier(spec.backup(), tool), sent);
+                }
             }
+        } catch (BackupException e) {
+            return failed(e);
         }
+        failingSince = null;
+        context.clear(AlertKind.WAL_CHECK_FAILED);
         if (gap == null) {
             suspected = null;
             context.clear(AlertKind.WAL_MISSING);
-            return EVERY;
+            return pause;
         }
         if (!gap.equals(suspected)) {
             suspected = gap;
@@ -122,8 +162,52 @@ final class WalGapMonitor implements Runnable {
         return EVERY;
     }
 
+    private Duration failed(BackupException e) {
+        if (Thread.currentThread().isInterrupted()) {
+            return AGAIN;
+        }
+        Instant now = context.clock().instant();
+        if (failingSince == null) {
+            failingSince = now;
+            LOG.warnf(
+                    "WAL archive check failed cluster=%s cause=%s",
+                    context.cluster(), e.getMessage());
+        }
+        if (Duration.between(failingSince, now).compareTo(AlertClock.toRealTime(FAILING)) < 0) {
+            return AGAIN;
+        }
+        context.alert(
+                AlertKind.WAL_CHECK_FAILED, "the WAL archive cannot be checked: " + e.getMessage());
+        return EVERY;
+    }
+
+    private WalVerifier verifier(Backup backup, BackupTool tool) {
+        return verifiers.computeIfAbsent(
+                List.of(backup.repository(), backup.stanza(), tool.repository()),
+                _ -> new WalVerifier(context.walCheckRate(), context.clock(), sleep));
+    }
+
     /** Returns a description of what cannot be restored and why, or null if everything can. */
-    private @Nullable String gap(BackupTool tool, Repository repository, PrimaryWalState sent) {
+    private @Nullable String gap(BackupTool tool, WalVerifier verifier, PrimaryWalState sent) {
+        Instant began = context.clock().instant();
+        List<TakenBackup> backups = tool.list();
+        WalVerifier.Batch unread =
+                verifier.batch(
+                        sent.segmentNames(), Repository.startOfRecovery(backups, sent.line()));
+        ArchiveListing archive = new ArchiveListing();
+        tool.listArchive(
+                file -> {
+                    archive.add(file);
+                    unread.offer(file);
+                });
+        Duration listing = Duration.between(began, context.clock().instant());
+        // Reading a full batch is a pause between two listings, too.
+        pause =
+                unread.overflowed()
+                        ? Duration.ZERO
+                        : Collections.max(List.of(pause, listing.multipliedBy(LISTING_FACTOR)));
+        Repository repository =
+                new Repository(backups, ArchivedWal.of(archive, sent.segmentNames()), sent.sent());
         String place = tool.repository().isEmpty() ? "the repository" : tool.repository();
         if (repository.nothingRestorable()) {
             return "no backup in " + place + " has the WAL that it needs: nothing can be restored";
@@ -136,7 +220,7 @@ final class WalGapMonitor implements Runnable {
                 .map(segment -> "WAL segment " + segment + " is missing from " + place)
                 .or(
                         () ->
-                                firstDamagedSegment(tool, repository)
+                                unread.firstDamaged(tool)
                                         .map(
                                                 segment ->
                                                         "WAL segment "
@@ -177,28 +261,6 @@ final class WalGapMonitor implements Runnable {
                 .get(BackupKeys.run(context.cluster(), RunKind.BACKUP))
                 .filter(run -> run.value().state() == BackupRun.State.DONE)
                 .isPresent();
-    }
-
-    /**
-     * Returns the first damaged WAL segment since the newest backup. A file that has been found
-     * intact is not read again.
-     */
-    private Optional<String> firstDamagedSegment(BackupTool tool, Repository repository) {
-        Map<String, String> newest = repository.segmentsSinceLastBackup();
-        Set<String> known = sound.computeIfAbsent(tool.repository(), any -> new HashSet<>());
-        known.retainAll(newest.values());
-        for (Map.Entry<String, String> segment : newest.entrySet()) {
-            if (Thread.currentThread().isInterrupted()) {
-                break;
-            }
-            if (!known.contains(segment.getValue())) {
-                if (!tool.verifySegment(segment.getValue())) {
-                    return Optional.of(segment.getKey());
-                }
-                known.add(segment.getValue());
-            }
-        }
-        return Optional.empty();
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.backup.ArchivingPrimary;
+import io.pgbaton.backup.MemoryRepository;
 import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.events.AlertOpened;

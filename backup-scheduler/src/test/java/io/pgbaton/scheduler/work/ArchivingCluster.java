@@ -16,14 +16,17 @@ import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.events.Event;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** A test cluster with backups configured, pg1 as its primary, and a fixed clock. */
+/**
+ * A test cluster with backups configured, pg1 as its primary, and a clock that only the test
+ * advances.
+ */
 final class ArchivingCluster {
 
     static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
@@ -45,6 +48,7 @@ final class ArchivingCluster {
 
     final List<Event> told = new CopyOnWriteArrayList<>();
     final BackupContext context;
+    private volatile Instant now = NOON;
     private ArchivingPrimary primary = ArchivingPrimary.good();
 
     /** Creates a cluster that is backed up with WAL-G. */
@@ -70,12 +74,19 @@ final class ArchivingCluster {
                         told::add,
                         Path.of("/nowhere"),
                         false,
-                        InstantSource.fixed(NOON));
+                        100,
+                        () -> now);
+    }
+
+    /** Advances the clock, in place of sleeping. */
+    synchronized boolean pass(Duration time) {
+        now = now.plus(time);
+        return true;
     }
 
     /** Replaces the fake session that answers for pg1. */
-    void has(ArchivingPrimary now) {
-        primary = now;
+    void has(ArchivingPrimary session) {
+        primary = session;
     }
 
     /** Returns a major upgrade to PostgreSQL 18 in which both sides exist. */

@@ -2,6 +2,7 @@ package io.pgbaton.scheduler.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.backup.MemoryRepository;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.Backup;
 import io.pgbaton.cluster.store.Versioned;

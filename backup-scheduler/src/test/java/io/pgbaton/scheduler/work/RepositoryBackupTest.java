@@ -2,6 +2,7 @@ package io.pgbaton.scheduler.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.backup.MemoryRepository;
 import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyServer;
 import io.pgbaton.backup.TakenBackup;

@@ -1,9 +1,11 @@
 package io.pgbaton.cli.backup;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.NoBackup;
-import io.pgbaton.backup.TakenBackup;
+import io.pgbaton.backup.UnreachableTarget;
+import io.pgbaton.backup.plan.RestorePlan;
+import io.pgbaton.backup.plan.RunningCluster;
 import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.RestoreGoal;
 import io.pgbaton.backup.restore.TablespacesNotSupported;
 import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.NodeQueries;
@@ -41,12 +43,43 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         if (NodeQueries.hasTablespaces(spec, planned.source())) {
             throw new TablespacesNotSupported();
         }
+        Optional<Topology> topology = store.get(Key.topology(cluster)).map(Versioned::value);
+        RunningCluster running =
+                topology.map(current -> NodeQueries.identify(spec, current))
+                        .orElse(RunningCluster.NONE);
+        String source;
+        try {
+            RestorePlan plan =
+                    new Restore(
+                                    spec,
+                                    RestoreGoal.copy(wish.target(), running),
+                                    _ -> {},
+                                    NodeQueries.archiver(
+                                            spec,
+                                            topology.map(Topology::primary)
+                                                    .filter(node -> !wish.gone().contains(node))))
+                            .planInPlace();
+            planned =
+                    planned.withPlan(
+                            plan.backup().label(), plan.timeline(), running.owns(plan.contents()));
+            source = describe(plan);
+        } catch (TablespacesNotSupported | UnreachableTarget e) {
+            // Fail now: once the restore has started, clients cannot write until it is canceled.
+            throw e;
+        } catch (BackupException e) {
+            source =
+                    "a backup, if one covers the recovery target (this host cannot read the repository: "
+                            + e.getMessage()
+                            + ")";
+        }
         if (!top.json()) {
-            top.out().println(told(spec, planned));
+            top.out().println(planText(spec, planned, source));
             top.out().flush();
         }
         confirmation.require(top, cluster);
-        archiveNewest(spec, wish);
+        if (planned.replaced() > 0) {
+            archiveNewest(spec, wish);
+        }
         Restoration ended =
                 restores.run(
                         planned, wish.by(), new Progress(top)::printStep, top.external()::sleep);
@@ -84,9 +117,9 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
         return 0;
     }
 
-    private String told(ClusterSpec spec, Restoration planned) {
+    private String planText(ClusterSpec spec, Restoration planned, String source) {
         Instant now = top.external().clock().instant();
-        Instant until = planned.until();
+        Instant until = planned.recoveryTarget().time();
         List<String> others =
                 spec.nodes().stream()
                         .map(ClusterSpec.Node::name)
@@ -95,16 +128,18 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                         .toList();
         return """
         cluster %s will be restored to %s
-          %s restores %s and replays the archived WAL
+          %s restores %s
           %s: %s
           clients cannot write until all of these nodes are restored
           data loss: all commits after the recovery target
           %s"""
                 .formatted(
                         cluster,
-                        until == null ? "the end of the WAL archive" : Times.since(until, now),
+                        until == null
+                                ? planned.recoveryTarget().describe()
+                                : Times.since(until, now),
                         planned.source(),
-                        backup(spec, planned),
+                        source,
                         others.isEmpty() ? "no other nodes" : String.join(", ", others),
                         others.isEmpty()
                                 ? "the primary would have no standby"
@@ -114,18 +149,16 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                                 : "the old data is kept next to each data directory, with the suffix .pgbaton-before");
     }
 
-    private static String backup(ClusterSpec spec, Restoration planned) {
-        try {
-            TakenBackup first = new Restore(spec, 1, _ -> {}).startingBackup(planned.until());
-            return "backup %s (%d MB)".formatted(first.label(), first.size() >> 20);
-        } catch (TablespacesNotSupported | NoBackup e) {
-            // Fail now: once the restore has started, clients cannot write until it is canceled.
-            throw e;
-        } catch (BackupException e) {
-            return "a backup, if one covers the recovery target (this host cannot read the repository: "
-                    + e.getMessage()
-                    + ")";
-        }
+    private static String describe(RestorePlan plan) {
+        return "backup %s (%d MB%s) and replays the archived WAL of timeline %d%s"
+                .formatted(
+                        plan.backup().label(),
+                        plan.backup().size() >> 20,
+                        plan.intact() ? "" : ", with damaged pages",
+                        plan.timeline(),
+                        plan.target().foundOnlyByReplay()
+                                ? "; if the target precedes that backup, older ones are tried"
+                                : "");
     }
 
     /**

@@ -1,24 +1,15 @@
 package io.pgbaton.cli.backup;
 
-import io.pgbaton.backup.restore.Restore;
-import io.pgbaton.backup.restore.Restored;
-import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.Author;
 import io.pgbaton.cli.CommandException;
 import io.pgbaton.cli.FileText;
-import io.pgbaton.cli.NodeQueries;
 import io.pgbaton.cli.OptionalReason;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cli.Times;
 import io.pgbaton.cli.TypedConfirmation;
 import io.pgbaton.cli.UsageException;
-import io.pgbaton.cluster.domain.Topology;
-import io.pgbaton.cluster.domain.restore.Restoration;
-import io.pgbaton.cluster.spec.ClusterSpec;
-import io.pgbaton.cluster.store.Key;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import io.pgbaton.cluster.store.Store;
-import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.apply.Admitted;
 import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operations.apply.Refused;
@@ -54,6 +45,8 @@ import picocli.CommandLine.Option;
         footer = {
             "# Restore a copy to a point in time, without affecting the cluster",
             "pgbaton restore --to /srv/copy --time 2026-11-22T02:57:00+01:00",
+            "# Restore a copy without etcd, up to the transaction that dropped a table",
+            "pgbaton restore --to /srv/copy -f cluster.yaml --before-xid 48213",
             "# Restore the cluster itself, and discard all later commits",
             "pgbaton restore --in-place --time 2026-11-22T02:57:00+01:00"
         })
@@ -73,11 +66,7 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "Restore the cluster itself, replacing the data on all nodes.")
     private boolean inPlace;
 
-    @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            description = "Recover to this target time, for example 2026-11-22T02:57:00+01:00.")
-    private @Nullable Instant time;
+    @Mixin private final TargetOptions targetOptions = new TargetOptions();
 
     @Option(names = "--latest", description = "Recover to the end of the WAL archive.")
     private boolean latest;
@@ -85,7 +74,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "With --in-place: read the cluster file from FILE, if etcd has lost it.")
+            description =
+                    "Read the cluster file from FILE. With --to, etcd is then not used; with --in-place, the file is stored in etcd.")
     private @Nullable Path file;
 
     @Option(
@@ -129,7 +119,12 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        check();
+        RecoveryTarget target = targetOptions.target();
+        check(target);
+        if (to != null && file != null) {
+            return new CopyRestore(top, to, target)
+                    .run(DeclaredBackup.of(read(file).spec(), file).spec());
+        }
         try (Store store = top.store()) {
             String cluster = file == null ? top.cluster(store) : storeClusterFile(store, file);
             if (cancel) {
@@ -140,7 +135,7 @@ public final class RestoreCommand implements Callable<Integer> {
                         .run(
                                 new RestoreRequests.RestoreParameters(
                                         author.requester(reason.text()),
-                                        time,
+                                        target,
                                         node,
                                         gone,
                                         discard));
@@ -151,7 +146,7 @@ public final class RestoreCommand implements Callable<Integer> {
             }
             return to == null
                     ? new RestoreChoices(top, store, cluster).show(now())
-                    : copy(store, cluster, to);
+                    : new CopyRestore(top, to, target).run(store, cluster);
         }
     }
 
@@ -163,11 +158,11 @@ public final class RestoreCommand implements Callable<Integer> {
         return top.external().clock().instant();
     }
 
-    private void check() {
-        boolean moment = latest || time != null;
+    private void check(RecoveryTarget target) {
+        boolean moment = latest || !target.equals(RecoveryTarget.LATEST);
         if (cancel && (moment || inPlace || to != null)) {
             throw new UsageException(
-                    "--cancel cannot be combined with --to, --in-place, --time or --latest");
+                    "--cancel cannot be combined with --to, --in-place or a recovery target");
         }
         if (to != null && inPlace) {
             throw new UsageException(
@@ -177,14 +172,17 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new UsageException(
                     "specify a destination: --to DIRECTORY restores a copy, --in-place restores the cluster itself");
         }
-        if ((to != null || inPlace) && latest == (time != null)) {
-            throw new UsageException("specify one recovery target: either --time TIME or --latest");
-        }
-        if (!inPlace && (file != null || node != null)
-                || to != null && (discard || !gone.isEmpty())) {
+        if ((to != null || inPlace) && latest != target.latest()) {
             throw new UsageException(
-                    "--file, --node, --gone and --discard apply only to --in-place");
+                    "specify one recovery target: --time, --lsn, --before-xid, --restore-point or --latest");
         }
+        if (!inPlace && node != null || to != null && (discard || !gone.isEmpty())) {
+            throw new UsageException("--node, --gone and --discard apply only to --in-place");
+        }
+        if (file != null && to == null && !inPlace) {
+            throw new UsageException("--file applies only to --to and --in-place");
+        }
+        Instant time = target.time();
         if (time != null && time.isAfter(now())) {
             throw new UsageException(
                     "--time "
@@ -195,9 +193,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     /** Stores the cluster file in etcd, which may be empty, and returns the cluster's name. */
     private String storeClusterFile(Store store, Path path) {
-        ClusterFile declared =
-                ClusterFile.read(
-                        FileText.of(path, "specify the cluster file with -f"), path.toString());
+        ClusterFile declared = read(path);
         switch (declared.check(store, null)) {
             case Refused refused -> throw new CommandException(refused.message());
             case Admitted admitted -> {
@@ -211,77 +207,8 @@ public final class RestoreCommand implements Callable<Integer> {
         return declared.spec().name();
     }
 
-    private int copy(Store store, String cluster, Path folder) {
-        DeclaredBackup declared = DeclaredBackup.of(store, cluster);
-        Path data = Restore.checkTargetDirectory(folder);
-        Instant moment = time;
-        Restore restore =
-                DeclaredBackup.beforeLastUpgrade(store, cluster)
-                        .filter(left -> moment != null && !declared.canRecoverTo(moment))
-                        .map(this::fromPreviousVersion)
-                        .orElseGet(() -> ofThePresent(store, cluster, declared.spec()));
-        Restored copy = restore.restoreTo(data, time);
-        if (top.json()) {
-            top.printJson(copy);
-        } else {
-            top.out().println(told(cluster, copy));
-        }
-        return 0;
-    }
-
-    private Restore ofThePresent(Store store, String cluster, ClusterSpec spec) {
-        Topology topology =
-                store.get(Key.topology(cluster))
-                        .map(Versioned::value)
-                        .orElseThrow(
-                                () ->
-                                        new CommandException(
-                                                "cluster " + cluster + " is not adopted yet"));
-        Restoration last = store.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
-        tell("waiting for " + topology.primary() + " to archive its latest WAL");
-        if (!NodeQueries.archiveLatestWal(spec, topology.primary())) {
-            top.err()
-                    .println(
-                            "pgbaton: "
-                                    + topology.primary()
-                                    + " did not archive its latest WAL; the copy contains only the WAL that was archived earlier");
-        }
-        int timeline = Restoration.timelineAt(last, time, topology.timeline());
-        return new Restore(spec, timeline, this::tell);
-    }
-
-    /**
-     * Prepares a restore from the backups of the version before a major upgrade. Their newest
-     * timeline is the right one: only sealed timelines were archived, and no more will be.
-     */
-    private Restore fromPreviousVersion(DeclaredBackup left) {
-        tell("using the backups from before the major upgrade, which cover the recovery target");
-        return new Restore(
-                left.spec(), Restore.newestTimeline(BackupTool.of(left.backup())), this::tell);
-    }
-
-    private void tell(String doing) {
-        if (!top.json()) {
-            top.out().println("  " + doing);
-            top.out().flush();
-        }
-    }
-
-    private static String told(String cluster, Restored copy) {
-        Instant newest = copy.newest();
-        return """
-        a copy of %s was restored to %s in %s
-        last transaction: %s
-        to start the copy and connect to it:
-          %s
-          psql -h %s -U %s postgres"""
-                .formatted(
-                        cluster,
-                        copy.data(),
-                        RunOutput.seconds(copy.took()),
-                        newest == null ? "in backup " + copy.backup() : Times.millis(newest),
-                        copy.startCommand(),
-                        copy.data(),
-                        copy.superuser());
+    private static ClusterFile read(Path path) {
+        return ClusterFile.read(
+                FileText.of(path, "specify the cluster file with -f"), path.toString());
     }
 }

@@ -1,19 +1,20 @@
 package io.pgbaton.cli.pod;
 
+import io.pgbaton.backup.plan.RunningCluster;
+import io.pgbaton.backup.restore.NodeConversion;
 import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.RestoreGoal;
 import io.pgbaton.backup.restore.Restored;
-import io.pgbaton.backup.tool.BackupTool;
-import io.pgbaton.cli.CommandException;
+import io.pgbaton.backup.tool.DeclaredBackup;
 import io.pgbaton.cli.FileText;
 import io.pgbaton.cli.Pgbaton;
-import io.pgbaton.cluster.spec.Backup;
+import io.pgbaton.cli.backup.TargetOptions;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.apply.ClusterFile;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -47,10 +48,12 @@ public final class PodRestoreCommand implements Callable<Integer> {
     private Path to = Path.of("");
 
     @Option(
-            names = "--time",
-            paramLabel = "TIME",
-            description = "Recover to this time instead of the end of the WAL archive.")
-    private @Nullable Instant time;
+            names = "--continue-archive",
+            description =
+                    "Refuse a repository that is still in use, because the new cluster will archive into it.")
+    private boolean continuesArchive;
+
+    @Mixin private final TargetOptions target = new TargetOptions();
 
     public PodRestoreCommand(Pgbaton top) {
         this.top = top;
@@ -63,22 +66,12 @@ public final class PodRestoreCommand implements Callable<Integer> {
                                 FileText.of(file, "specify the cluster file with --file"),
                                 file.toString())
                         .spec();
-        Backup backup = spec.backup();
-        if (backup == null) {
-            throw new CommandException(
-                    file + " has no spec.backup; add the repository to restore from");
-        }
-        BackupTool tool = BackupTool.of(backup);
-        tool.check();
+        RestoreGoal goal =
+                new RestoreGoal(target.target(), RunningCluster.NONE, null, continuesArchive);
         Restored copy =
-                new Restore(spec, Restore.newestTimeline(tool), this::print).restoreTo(to, time);
-        Restore.convertToNode(copy.data());
-        print(
-                "restored backup "
-                        + copy.backup()
-                        + (copy.newest() == null
-                                ? ""
-                                : " and the transactions until " + copy.newest()));
+                new Restore(DeclaredBackup.of(spec, file).spec(), goal, this::print).restoreTo(to);
+        NodeConversion.convert(copy.data());
+        print("restored " + copy.result(null).describe());
         return 0;
     }
 

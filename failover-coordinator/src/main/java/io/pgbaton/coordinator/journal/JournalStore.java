@@ -256,7 +256,20 @@ public final class JournalStore {
                         "%s is the primary in epoch %s"
                                 .formatted(topology.primary(), topology.epoch()),
                         topology.since());
-        adopt(topology, without, List.of(change(Key.restoration(cluster), done)));
+        List<Change<?>> changes = new ArrayList<>(List.of(change(Key.restoration(cluster), done)));
+        // The identities are read again, because another thread records the servers that have just
+        // started.
+        FencedKeys current = keys.emptyCopy();
+        current.load();
+        current.value(Key.identities(cluster))
+                .filter(identities -> !order.applyTo(identities).equals(identities))
+                .ifPresent(
+                        identities ->
+                                changes.add(
+                                        current.change(
+                                                Key.identities(cluster),
+                                                order.applyTo(identities))));
+        adopt(topology, without, changes);
     }
 
     void adopt(Topology topology, Collection<String> toReclone, List<Change<?>> besides) {

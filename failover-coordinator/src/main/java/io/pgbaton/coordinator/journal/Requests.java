@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RestoreResult;
 import io.pgbaton.cluster.domain.restore.RoleSecrets;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.domain.upgrade.UpgradeProgress;
@@ -72,6 +73,12 @@ public final class Requests {
         return keys.values(Key.restoredPrefix(cluster), RestoreProgress.class).stream()
                 .filter(its -> its.order().equals(order.id()))
                 .collect(Collectors.toMap(RestoreProgress::node, Function.identity()));
+    }
+
+    /** Returns what the source node of an in-place restore has reported as restored. */
+    public Optional<RestoreResult> restoreResult(Restoration order) {
+        return Optional.ofNullable(restoreProgress(order).get(order.source()))
+                .map(RestoreProgress::result);
     }
 
     /**

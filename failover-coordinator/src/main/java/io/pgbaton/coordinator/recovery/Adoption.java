@@ -18,7 +18,6 @@ import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.operations.adoption.AdoptionPlan;
 import io.pgbaton.operations.adoption.AdoptionSurvey;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -107,15 +106,13 @@ public final class Adoption {
      * @param without the nodes that still have the data from before the restore
      */
     public Outcome resume(Restoration order, ClusterSpec nodes, Collection<String> without) {
-        Instant until = order.until();
         AdoptionPlan plan = above(nodes);
         if (!(plan instanceof AdoptionPlan.Feasible feasible)) {
             return refused(plan);
         }
-        String moment = until == null ? "the newest backup" : until.toString();
         return adoptWithoutComparing(
                 feasible,
-                "restored to %s by %s".formatted(moment, order.author()),
+                "restored to %s by %s".formatted(order.recoveryTarget().describe(), order.author()),
                 topology -> book.adoptAfterRestore(topology, order, without));
     }
 

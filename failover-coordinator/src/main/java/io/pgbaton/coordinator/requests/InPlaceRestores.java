@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.domain.restore.RestoreProgress;
+import io.pgbaton.cluster.domain.restore.RestoreResult;
 import io.pgbaton.cluster.domain.restore.RoleSecrets;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.PasswordFile;
@@ -159,6 +160,12 @@ public final class InPlaceRestores {
         String waits = restartPendingNodes(order, there.nodes());
         if (!waits.isEmpty()) {
             say(order, waits);
+            return Optional.empty();
+        }
+        Optional<RestoreResult> restored = book.requests().restoreResult(order);
+        if (restored.isPresent() && order.result() == null) {
+            // From now on, the servers are identified by the restored system identifier.
+            book.requests().storeResult(order.withResult(restored.get()));
             return Optional.empty();
         }
         Set<String> without = new HashSet<>(order.gone());

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.spec.ClusterFiles;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -122,7 +123,11 @@ class TermTest {
                 .plan(
                         SPEC,
                         new RestoreRequests.RestoreParameters(
-                                Requester.selfDeclared("ann", null), null, null, Set.of(), false));
+                                Requester.selfDeclared("ann", null),
+                                RecoveryTarget.LATEST,
+                                null,
+                                Set.of(),
+                                false));
     }
 
     private DeciderContext context() {

@@ -15,6 +15,7 @@ import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.drill.MarkerRows;
 import io.pgbaton.lab.host.Await;
+import io.pgbaton.lab.host.Commands;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.Secrets.Role;
@@ -31,6 +32,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +56,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 abstract class BackupScenarios {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration LARGE = Duration.ofMinutes(8);
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}[-.](?!.*backup).*");
 
     private static final Pattern MOMENT = Pattern.compile("--time (\\S+Z)");
@@ -256,6 +259,95 @@ abstract class BackupScenarios {
         // Then
         Await.until("its end", PATIENCE, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
+    }
+
+    /** The newest backup follows the targets, and etcd is down. */
+    @Test
+    @Tag("long-backup")
+    @Order(26)
+    void shouldRestoreToAnLsnATransactionOrANamedPointFromTheClusterFileAlone()
+            throws SQLException {
+        // Given
+        Lab lab = lab();
+        MarkerRows orders = new MarkerRows(lab);
+        LabAdoption.cli(lab, "backup", "now");
+        String before = backups(lab).getLast();
+        orders.commit("x1");
+        String lsn = select(lab, "select pg_current_wal_insert_lsn()");
+        orders.commit("x2");
+        String xid =
+                select(lab, "insert into moments values ('x3') returning pg_current_xact_id()");
+        lab.primary().orElseThrow().asSuperuser("select pg_create_restore_point('it''s \\ done')");
+        orders.commit("x4");
+        LabAdoption.cli(lab, "backup", "now");
+        String after = backups(lab).getLast();
+
+        // When, Then
+        assertThat(restoreWithoutEtcd(lab, "--lsn", lsn))
+                .contains("backup: " + before)
+                .doesNotContain(after);
+        assertThat(orders.restored()).endsWith("x1");
+        assertThat(restoreWithoutEtcd(lab, "--before-xid", xid))
+                .contains("backup: " + before, "(backup " + after + " was not used, because");
+        assertThat(orders.restored()).endsWith("x2");
+        restoreWithoutEtcd(lab, "--restore-point", "it's \\ done");
+        assertThat(orders.restored()).endsWith("x3");
+        assertThatThrownBy(() -> restoreWithoutEtcd(lab, "--restore-point", "misspelled"))
+                .hasMessageContaining("restore point \"misspelled\" is not in the archived WAL");
+    }
+
+    private static String restoreWithoutEtcd(Lab lab, String option, String target) {
+        List<String> words = new ArrayList<>(lab.command().words());
+        words.addAll(
+                List.of(
+                        "--etcd=http://127.0.0.1:1",
+                        "restore",
+                        "--to",
+                        new MarkerRows(lab).folder().toString(),
+                        "-f",
+                        LabClusterFile.write(lab, "0s").toString(),
+                        option,
+                        target));
+        return Commands.run(words.toArray(String[]::new));
+    }
+
+    private static String select(Lab lab, String query) throws SQLException {
+        try (Connection connection = lab.primary().orElseThrow().connect(Role.APP, "orders");
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            assertThat(row.next()).isTrue();
+            return row.getString(1);
+        }
+    }
+
+    /** The scheduler and the command have the heap sizes that the packages give them. */
+    @Test
+    @Tag("long-backup")
+    @Order(27)
+    void shouldWorkWithAMillionArchivedSegments() throws IOException {
+        // Given
+        Lab lab = lab();
+        MarkerRows orders = new MarkerRows(lab);
+        Path missing = segments(lab).getLast();
+        Path added = LargeArchive.addBeside(missing, 1_000_000);
+
+        // When
+        orders.commit("x5");
+        LabAdoption.cli(lab, "restore", "--to", orders.folder().toString(), "--latest");
+        String drill = LabAdoption.cli(lab, "drill", "now");
+        List<String> before = backups(lab);
+        Files.delete(missing);
+        lab.kill("scheduler-1");
+        lab.start("scheduler-1");
+
+        // Then: the gap check requests a backup, and expiry deletes the added segments
+        assertThat(orders.restored()).endsWith("x5");
+        assertThat(drill).contains("can be restored");
+        Await.until("another backup", LARGE, () -> !before.containsAll(backups(lab)));
+        Await.until("its end", LARGE, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
+        assertThat(run(lab)).map(BackupRun::state).contains(BackupRun.State.DONE);
+        LabAdoption.cli(lab, "backup", "now");
+        assertThat(added).doesNotExist();
     }
 
     private static Optional<BackupRun> run(Lab lab) {

@@ -47,7 +47,8 @@ class CopyPagesIT {
                         null,
                         Duration.ZERO,
                         "postgres",
-                        BIN + "pg_ctl");
+                        BIN + "pg_ctl",
+                        List.of());
 
         // Then
         assertThatCode(() -> CopyVerifier.check(copy)).doesNotThrowAnyException();

@@ -123,7 +123,9 @@ class RestoreInPlaceIT {
                         "you can restore to any time since",
                         "ESTIMATED TIME",
                         "--in-place --time TIME");
-        assertThat(told).contains("restored; ");
+        assertThat(told)
+                .containsPattern(
+                        "restores backup (\\S+) (?s).* restored; .* backup \\1, timeline 1, last commit at 2");
         assertThat(orders().live()).containsExactly("first");
         assertThat(LAB.topology().epoch().number()).isGreaterThan(1000);
         assertServes();
@@ -255,6 +257,7 @@ class RestoreInPlaceIT {
         others.remove(old);
         others.forEach(RestoreInPlaceIT::replaceWithEmptyDatabase);
         new EtcdData(lab, "etcd1").wipe();
+        ageArchive();
 
         // When
         restore("--latest", "-f", LabClusterFile.write(lab, "0s").toString(), "--gone", old);
@@ -265,6 +268,102 @@ class RestoreInPlaceIT {
         Health.await(lab);
         assertThat(LAB.writable()).containsExactly(LAB.topology().primary());
         assertServes();
+    }
+
+    /** The new database is on timeline 1, which also has the repository's oldest backup. */
+    @Test
+    @Tag("long-backup")
+    @Order(7)
+    void shouldRestoreTheNewestTimelineOverAnAdoptedEmptyDatabase() {
+        // Given
+        Lab lab = LAB.lab();
+        lab.nodes().forEach(node -> lab.start(node.name()));
+        await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        String newest = BackupScenarios.backups(lab).getLast();
+        LabAdoption.cli(lab, "switchover");
+        orders().commit("newest");
+        LabAdoption.cli(lab, "restore", "--to", orders().folder().toString(), "--latest");
+        List<String> had = orders().live();
+        int timeline = LAB.topology().timeline();
+        installAnew(lab);
+        ageArchive();
+
+        // When
+        String told = restore("--latest");
+
+        // Then
+        assertThat(told)
+                .contains(
+                        "restores backup " + newest,
+                        "backup %s, timeline %d, last commit at".formatted(newest, timeline));
+        assertThat(orders().live()).isEqualTo(had);
+        assertServes();
+    }
+
+    @Test
+    @Tag("long-backup")
+    @Order(8)
+    void shouldRestoreToANamedPoint() {
+        // Given
+        List<String> had = orders().live();
+        LAB.lab()
+                .node(LAB.topology().primary())
+                .asSuperuser("select pg_create_restore_point('release')");
+        orders().drop();
+
+        // When
+        String told = restore("--restore-point", "release");
+
+        // Then
+        assertThat(told).contains("will be restored to restore point \"release\"");
+        assertThat(orders().live()).isEqualTo(had);
+    }
+
+    /**
+     * Replaces all nodes with an empty database that has another system identifier, empties etcd,
+     * and adopts the new cluster.
+     */
+    private static void installAnew(Lab lab) {
+        lab.nodes().forEach(node -> lab.kill(node.name()));
+        new EtcdData(lab, "etcd1").wipe();
+        lab.nodes()
+                .forEach(
+                        node ->
+                                Commands.run(
+                                        "sh", "-c", "rm -r \"$1\"*", "lose", data(node.name())));
+        lab.node("pg1").prepare();
+        Commands.runAsPostgres(
+                "",
+                List.of(
+                        "sh",
+                        "-euc",
+                        "printf another | dd of=\"$1/global/pg_control\" conv=notrunc; \"$2\"pg_resetwal --force \"$1\"",
+                        "identify",
+                        data("pg1"),
+                        lab.programs().folder()));
+        lab.start("pg1");
+        lab.node("pg1").setPasswords();
+        lab.reclone("pg2", "pg1");
+        lab.reclone("pg3", "pg1");
+        LabAdoption.adopt(lab, "0s");
+    }
+
+    /**
+     * Lets an hour pass for the repository, so that a restore need not wait to see that no cluster
+     * archives there.
+     */
+    private static void ageArchive() {
+        Commands.run(
+                "find",
+                LAB.lab().repository().files().resolve("archive").toString(),
+                "-type",
+                "f",
+                "-exec",
+                "touch",
+                "--reference={}",
+                "--date=-1 hour",
+                "{}",
+                ";");
     }
 
     private static MarkerRows orders() {

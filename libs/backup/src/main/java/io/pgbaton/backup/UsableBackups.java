@@ -17,7 +17,7 @@ public final class UsableBackups {
      *
      * @param backups all backups in one repository
      * @param until the recovery target time, or null for the end of the archived WAL
-     * @throws NoBackup if there is none; the message gives the earliest possible target
+     * @throws UnreachableTarget if there is none; the message gives the earliest possible target
      */
     public static List<TakenBackup> before(List<TakenBackup> backups, @Nullable Instant until) {
         BackupChains chains = new BackupChains(backups);
@@ -27,7 +27,7 @@ public final class UsableBackups {
                         .sorted(Comparator.comparing(TakenBackup::ended).reversed())
                         .toList();
         if (newestFirst.isEmpty()) {
-            throw new NoBackup(
+            throw new UnreachableTarget(
                     (backups.isEmpty()
                                     ? "the repository has no backup of this cluster"
                                     : "the repository no longer has a full backup of this cluster")
@@ -39,7 +39,7 @@ public final class UsableBackups {
                         .sorted(Comparator.comparing(backup -> !chains.isIntact(backup)))
                         .toList();
         if (complete.isEmpty()) {
-            throw new NoBackup(
+            throw new UnreachableTarget(
                     "the oldest backup ended at "
                             + newestFirst.getLast().ended()
                             + "; the earliest possible recovery target is "

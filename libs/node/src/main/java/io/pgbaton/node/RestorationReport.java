@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.domain.restore.RestoreProgress;
 import io.pgbaton.cluster.domain.restore.RestoreProgress.Step;
+import io.pgbaton.cluster.domain.restore.RestoreResult;
 import io.pgbaton.cluster.store.ConfirmedWrite;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
@@ -11,6 +12,7 @@ import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.store.Versioned;
 import java.time.InstantSource;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a node's progress in a {@link Restoration} to etcd, repeatedly while it works. A node
@@ -31,23 +33,24 @@ record RestorationReport(
 
     /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
     boolean reportStopped(String doing) {
-        return tell(Step.STOPPED, doing, 0);
+        return tell(Step.STOPPED, doing, 0, null);
     }
 
     /** Reports that the node has the restored data. Returns whether etcd stored the report. */
-    boolean reportReady(long size) {
-        return tell(Step.READY, "has the restored data", size);
+    boolean reportReady(long size, @Nullable RestoreResult result) {
+        return tell(Step.READY, "has the restored data", size, result);
     }
 
-    private boolean tell(Step step, String doing, long size) {
+    private boolean tell(Step step, String doing, long size, @Nullable RestoreResult result) {
         told.accept(doing);
-        return put(step, doing, size);
+        return put(step, doing, size, result);
     }
 
-    private boolean put(Step step, String doing, long size) {
+    private boolean put(Step step, String doing, long size, @Nullable RestoreResult result) {
         Key<RestoreProgress> key = Key.restored(cluster, node);
         RestoreProgress its =
-                new RestoreProgress(node, order.id(), step, promised, doing, size, clock.instant());
+                new RestoreProgress(
+                        node, order.id(), step, promised, doing, size, clock.instant(), result);
         try {
             return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
         } catch (StoreUnavailable e) {
@@ -62,7 +65,7 @@ record RestorationReport(
      * @param work the work, which receives a callback for its progress messages
      */
     void runWithProgress(String doing, Consumer<Consumer<String>> work) {
-        new ProgressReporter(told, now -> put(Step.STOPPED, now, 0), this::over)
+        new ProgressReporter(told, now -> put(Step.STOPPED, now, 0, null), this::over)
                 .runWithProgress(doing, work);
     }
 

@@ -114,7 +114,7 @@ final class RestoreStep {
             // Start only once etcd has this report. Otherwise the restore would wait for the node
             // forever.
             case RestoreAction.Start s ->
-                    report.reportReady(RestoredData.size(directory.data()))
+                    report.reportReady(RestoredData.size(directory.data()), data.result(node))
                             ? Turn.START
                             : Turn.AGAIN;
             case RestoreAction.Wait(String why) -> {

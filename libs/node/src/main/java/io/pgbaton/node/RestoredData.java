@@ -1,15 +1,18 @@
 package io.pgbaton.node;
 
-import io.pgbaton.backup.BackupException;
+import io.pgbaton.backup.plan.RunningCluster;
 import io.pgbaton.backup.restore.InsufficientSpace;
+import io.pgbaton.backup.restore.NodeConversion;
 import io.pgbaton.backup.restore.Restore;
+import io.pgbaton.backup.restore.RestoreGoal;
 import io.pgbaton.backup.restore.Restored;
 import io.pgbaton.backup.restore.RestoredRoleUpdater;
-import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.domain.restore.Restoration;
+import io.pgbaton.cluster.domain.restore.RestoreResult;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.store.Json;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Conninfo;
 import java.io.IOException;
@@ -17,11 +20,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a node's data with data restored to an earlier point in time, and keeps the old data
@@ -37,6 +42,11 @@ record RestoredData(
         Restoration order,
         Supplier<Map<String, String>> secrets) {
 
+    /**
+     * The setting that keeps the result until the node reports it, which may be after a restart.
+     */
+    private static final String RESULT = "pgbaton.restore_result";
+
     private static final int MEGABYTE = 20;
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -45,36 +55,50 @@ record RestoredData(
      */
     void restoreFromRepository(Consumer<String> progress) {
         preserveEarlierData();
-        int timeline = timeline(progress);
         Path copy = directory.paths().staging();
         if (!Restore.hasStarted(copy)) {
             directory.replacement().clearStagingDirectory();
         }
+        Restore restore = new Restore(spec, goal(), progress);
         Restored restored;
         try {
-            restored = new Restore(spec, timeline, progress).restoreTo(copy, order.until());
+            restored = restore.restoreTo(copy);
         } catch (InsufficientSpace e) {
             makeRoom(String.valueOf(e.getMessage()));
-            restored = new Restore(spec, timeline, progress).restoreTo(copy, order.until());
+            restored = restore.restoreTo(copy);
         }
         new RestoredRoleUpdater(spec, secrets, progress).applyTo(restored);
-        Restore.convertToNode(copy);
+        NodeConversion.convert(copy);
+        List<AutoConf.Setting> settings = new ArrayList<>(settings(""));
+        settings.add(
+                new AutoConf.Setting(
+                        RESULT,
+                        Json.write(restored.result(binaries.readControlFile(copy).system()))));
         directory.replacement().replaceWithStagedCopy();
-        directory.working().moveIntoPlace(settings(""), false, promise());
+        directory.working().moveIntoPlace(settings, false, promise());
     }
 
-    private int timeline(Consumer<String> progress) {
-        BackupTool tool =
-                new Restore(spec, 1, progress)
-                        .repositories().stream()
-                                .filter(repository -> !repository.list().isEmpty())
-                                .findFirst()
-                                .orElseThrow(
-                                        () ->
-                                                new BackupException(
-                                                        "the repository has no backup of this cluster"));
-        int archived = Restore.newestTimeline(tool);
-        return order.timeline() == 0 ? archived : Math.min(order.timeline(), archived);
+    private RestoreGoal goal() {
+        String system =
+                binaries.tryReadControlFile(directory.data())
+                        .map(ControlFile::system)
+                        .filter(found -> !found.isEmpty())
+                        .orElse(null);
+        String backup = order.backup();
+        return new RestoreGoal(
+                order.recoveryTarget(),
+                new RunningCluster(order.replaced(), system),
+                backup == null ? null : new RestoreGoal.Announced(backup, order.timeline()),
+                true);
+    }
+
+    /** Returns what was restored on this node, or null if it is not the source. */
+    @Nullable RestoreResult result(String node) {
+        return node.equals(order.source())
+                ? DataFiles.readAutoConf(directory.data())
+                        .getJson(RESULT, RestoreResult.class)
+                        .orElse(null)
+                : null;
     }
 
     /**

@@ -1,48 +1,61 @@
 package io.pgbaton.backup.archive;
 
+import io.pgbaton.backup.ArchivedFile;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.TimelineHistory;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/**
- * The WAL segments in a repository that belong to one timeline history. Segments written on an old
- * timeline after the cluster switched away from it are excluded.
- *
- * <p>A segment's name consists of its timeline and the high and low parts of its number, eight
- * hexadecimal digits each (PostgreSQL, xlog_internal.h, XLogFileName).
- *
- * @param line the sealed timeline and its history
- * @param segmentSize the WAL segment size in bytes
- * @param files the repository's file for each segment, by segment number
- */
-public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long, String> files) {
+/** The WAL segments in a repository that belong to one timeline history. */
+public final class ArchivedWal {
 
-    private static final long HIGH_PART = 1L << 32;
-    private static final int TIMELINE_DIGITS = 8;
-    private static final int NUMBER_DIGITS = 16;
+    private static final long NONE = -1;
 
-    /**
-     * Selects the segments that belong to a timeline history.
-     *
-     * @param segments the repository's file for each segment name, on all timelines
-     * @param line the sealed timeline and its history
-     * @param segmentSize the WAL segment size in bytes
-     */
-    public static ArchivedWal of(
-            Map<String, String> segments, TimelineHistory line, long segmentSize) {
-        SortedMap<Long, String> files = new TreeMap<>();
-        ArchivedWal archived = new ArchivedWal(line, segmentSize, files);
-        segments.forEach(
-                (segment, file) -> {
-                    long number = archived.number(segment);
-                    if (archived.name(number).equals(segment)) {
-                        files.put(number, file);
-                    }
-                });
-        return archived;
+    private final SegmentSet segments;
+    private final SegmentNames names;
+
+    /** The number of the last segment, or {@link #NONE}. */
+    private final long last;
+
+    private ArchivedWal(SegmentSet segments, SegmentNames names, long last) {
+        this.segments = segments;
+        this.names = names;
+        this.last = last;
+    }
+
+    /** Selects the segments of an archive that belong to a timeline history. */
+    public static ArchivedWal of(ArchiveListing archive, SegmentNames names) {
+        SegmentSet segments = archive.segments();
+        long last = lastBefore(segments, names, names.line().timeline(), new Lsn(-1));
+        for (TimelineHistory.Switch left : names.line().switches()) {
+            last = Math.max(last, lastBefore(segments, names, left.timeline(), left.at()));
+        }
+        return new ArchivedWal(segments, names, last);
+    }
+
+    /** Returns the number of a timeline's last segment before the one that contains a position. */
+    private static long lastBefore(SegmentSet segments, SegmentNames names, int timeline, Lsn end) {
+        return segments.floor(names.name(timeline, Math.max(0, names.number(end) - 1)))
+                .filter(
+                        segment ->
+                                ArchivedFile.timelineOf(segment) == timeline
+                                        && names.includes(segment))
+                .map(names::number)
+                .orElse(NONE);
+    }
+
+    /** Returns the names that the segments have in this history. */
+    public SegmentNames names() {
+        return names;
+    }
+
+    /** Returns whether the repository has the segment with this number. */
+    public boolean has(long number) {
+        return number <= last && segments.contains(names.name(number));
+    }
+
+    /** Returns the number of the last segment, or -1 if there is none. */
+    public long last() {
+        return last;
     }
 
     /**
@@ -52,9 +65,8 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      * @param segment the requested segment, on any timeline
      */
     public Optional<String> gapError(String segment) {
-        long number = number(segment);
-        return name(number).equals(segment) && !files.tailMap(number + 1).isEmpty()
-                ? Optional.of(missing(segment))
+        return names.includes(segment) && names.number(segment) < last
+                ? Optional.of(error(segment, "missing from"))
                 : Optional.empty();
     }
 
@@ -62,44 +74,23 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      * Returns an error message if recovery stopped before the end of the archived WAL, which
      * indicates a damaged segment.
      *
-     * @param last the last segment that recovery requested; after a complete replay, this is the
-     *     one after the end of the WAL
+     * @param requested the number of the last segment that recovery requested; after a complete
+     *     replay, this is the one after the end of the WAL
      */
-    public Optional<String> earlyStopError(String last) {
-        return files.tailMap(number(last) + 1).isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "WAL segment "
-                                + last
-                                + " is damaged in the repository, which has later segments up to "
-                                + name(files.lastKey()));
+    public Optional<String> earlyStopError(long requested) {
+        return requested < last
+                ? Optional.of(error(names.name(requested), "damaged in"))
+                : Optional.empty();
     }
 
-    /** Returns whether a segment comes later in the WAL than another. */
-    public boolean isLater(String segment, String other) {
-        return number(segment) > number(other);
-    }
-
-    /** Returns the error message for a missing segment. */
-    public String missing(String segment) {
-        return "WAL segment "
-                + segment
-                + " is missing from the repository"
-                + (files.isEmpty()
-                        ? ""
-                        : ", which has later segments up to " + name(files.lastKey()));
-    }
-
-    /** Returns the files from a WAL position onward, by segment name. */
-    SortedMap<String, String> filesSince(Lsn from) {
-        SortedMap<String, String> since = new TreeMap<>();
-        files.tailMap(number(from)).forEach((number, file) -> since.put(name(number), file));
-        return since;
+    private String error(String segment, String state) {
+        return "WAL segment %s is %s the repository, which has later segments up to %s"
+                .formatted(segment, state, names.name(last));
     }
 
     /** Returns the first missing segment between two WAL positions, or empty if none is missing. */
     public Optional<String> missing(Lsn from, Lsn to) {
-        return missing(number(from), number(to));
+        return missing(names.number(from), names.number(to));
     }
 
     /**
@@ -108,8 +99,7 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      * @param sent the last segment that the primary reports as archived
      */
     public Optional<String> missing(Lsn from, String sent) {
-        long last = files.isEmpty() ? 0 : files.lastKey();
-        return missing(number(from), Math.max(last, number(sent)));
+        return missing(names.number(from), Math.max(last, names.number(sent)));
     }
 
     /**
@@ -117,56 +107,20 @@ public record ArchivedWal(TimelineHistory line, long segmentSize, SortedMap<Long
      * exists.
      */
     public Optional<String> firstGap(Lsn from) {
-        return files.tailMap(number(from)).isEmpty()
-                ? Optional.empty()
-                : missing(number(from), files.lastKey());
+        return missing(names.number(from), last);
     }
 
-    /** Returns the name of the last segment. There must be at least one. */
-    public String newest() {
-        return name(files.lastKey());
+    /** Returns a view that omits the segments after the one with this number. */
+    public ArchivedWal upTo(long number) {
+        return new ArchivedWal(segments, names, Math.min(last, number));
     }
 
-    /** Returns a view that omits the segments after the given one. */
-    public ArchivedWal upTo(String segment) {
-        return new ArchivedWal(line, segmentSize, files.headMap(number(segment) + 1));
-    }
-
-    private Optional<String> missing(long first, long last) {
-        long expected = first;
-        for (long number : files.subMap(first, last + 1).keySet()) {
-            if (number != expected) {
-                break;
-            }
-            expected++;
-        }
-        return expected > last ? Optional.empty() : Optional.of(name(expected));
-    }
-
-    /**
-     * Returns the segment name for a number. Recovery reads each segment from the newest timeline
-     * that had started by then.
-     */
-    private String name(long number) {
-        int timeline = line.timeline();
-        for (TimelineHistory.Switch left : line.switches()) {
-            if (number < number(left.at())) {
-                timeline = left.timeline();
-                break;
+    private Optional<String> missing(long from, long to) {
+        for (long number = from; number <= to; number++) {
+            if (!has(number)) {
+                return Optional.of(names.name(number));
             }
         }
-        long perHighPart = HIGH_PART / segmentSize;
-        return "%08X%08X%08X".formatted(timeline, number / perHighPart, number % perHighPart);
-    }
-
-    private long number(String segment) {
-        int middle = TIMELINE_DIGITS + NUMBER_DIGITS / 2;
-        long high = Long.parseLong(segment.substring(TIMELINE_DIGITS, middle), 16);
-        long low = Long.parseLong(segment.substring(middle, TIMELINE_DIGITS + NUMBER_DIGITS), 16);
-        return high * (HIGH_PART / segmentSize) + low;
-    }
-
-    private long number(Lsn at) {
-        return Long.divideUnsigned(at.bytes(), segmentSize);
+        return Optional.empty();
     }
 }

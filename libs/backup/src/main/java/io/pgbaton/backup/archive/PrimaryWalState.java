@@ -60,6 +60,11 @@ public record PrimaryWalState(
         }
     }
 
+    /** Returns the names of the segments in the primary's timeline history. */
+    public SegmentNames segmentNames() {
+        return new SegmentNames(line, segmentSize);
+    }
+
     private static SortedMap<String, String> tablespaces(@Nullable String lines) {
         SortedMap<String, String> names = new TreeMap<>();
         if (lines != null) {

@@ -3,10 +3,11 @@ package io.pgbaton.backup.archive;
 import io.pgbaton.backup.BackupChains;
 import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.domain.TimelineHistory;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,24 +26,39 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
     public static Repository read(BackupTool tool, PrimaryWalState primary) {
         return new Repository(
                 tool.list(),
-                ArchivedWal.of(tool.segments(), primary.line(), primary.segmentSize()),
+                ArchivedWal.of(ArchiveListing.read(tool), primary.segmentNames()),
                 primary.sent());
     }
 
     /** Returns the usable backups, oldest first. */
     public List<TakenBackup> usable() {
-        BackupChains chains = new BackupChains(backups);
-        return backups.stream().filter(backup -> counts(backup, chains)).toList();
+        return inHistory(backups, log.names().line())
+                .filter(backup -> log.missing(backup.start(), backup.end()).isEmpty())
+                .toList();
     }
 
-    private boolean counts(TakenBackup backup, BackupChains chains) {
-        return chains.isIntact(backup)
-                && chains.chainOf(backup).stream()
-                        .allMatch(
-                                needed ->
-                                        log.line()
-                                                .includesPosition(needed.timeline(), needed.end()))
-                && log.missing(backup.start(), backup.end()).isEmpty();
+    /**
+     * Returns the WAL position at which a recovery to the present would start, or the highest
+     * position if there is no backup for that.
+     */
+    public static Lsn startOfRecovery(List<TakenBackup> backups, TimelineHistory line) {
+        return inHistory(backups, line)
+                .reduce((older, newer) -> newer)
+                .map(TakenBackup::start)
+                .orElse(new Lsn(-1));
+    }
+
+    private static Stream<TakenBackup> inHistory(List<TakenBackup> backups, TimelineHistory line) {
+        BackupChains chains = new BackupChains(backups);
+        return backups.stream()
+                .filter(chains::isIntact)
+                .filter(
+                        backup ->
+                                chains.chainOf(backup).stream()
+                                        .allMatch(
+                                                needed ->
+                                                        line.includesPosition(
+                                                                needed.timeline(), needed.end())));
     }
 
     /**
@@ -86,11 +102,5 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
             return Optional.empty();
         }
         return log.missing(usable.getLast().start(), sent);
-    }
-
-    /** Returns the file for each WAL segment since the newest usable backup. */
-    public SortedMap<String, String> segmentsSinceLastBackup() {
-        List<TakenBackup> usable = usable();
-        return usable.isEmpty() ? new TreeMap<>() : log.filesSince(usable.getLast().start());
     }
 }

@@ -2,12 +2,14 @@ package io.pgbaton.backup.host;
 
 import io.pgbaton.backup.BackupException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +24,7 @@ public final class Program {
     private static final Duration GOOD_ORDER = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 200;
 
-    /** The maximum output size in bytes, enough for a listing of 350,000 WAL files. */
+    /** The maximum size in bytes of the output that is kept in memory. */
     private static final int MOST = 64 << 20;
 
     private Program() {}
@@ -75,20 +77,39 @@ public final class Program {
      * users cannot read.
      */
     public static Result run(List<String> words, Map<String, String> environment, Limit limit) {
-        return ended(words.getFirst(), CopyOwner.commandLine(words), environment, limit);
+        return stream(words, environment, limit, Program::readAll);
+    }
+
+    /** Consumes a program's output while the program runs. */
+    @FunctionalInterface
+    public interface OutputReader {
+        /** Reads the output to its end, and returns the part that is kept in the {@link Result}. */
+        String read(InputStream output) throws IOException;
+    }
+
+    /**
+     * Runs a program as the {@link CopyOwner}, and passes its output to a reader on another thread.
+     */
+    public static Result stream(
+            List<String> words, Map<String, String> environment, Limit limit, OutputReader reader) {
+        return ended(words.getFirst(), CopyOwner.commandLine(words), environment, limit, reader);
     }
 
     /** Runs a program as the user of this process. */
     public static Result runAsCurrentUser(List<String> words) {
-        return ended(words.getFirst(), words, Map.of(), Limit.WORK);
+        return ended(words.getFirst(), words, Map.of(), Limit.WORK, Program::readAll);
     }
 
     private static Result ended(
-            String name, List<String> words, Map<String, String> environment, Limit limit) {
+            String name,
+            List<String> words,
+            Map<String, String> environment,
+            Limit limit,
+            OutputReader reader) {
         Process process = start(words, environment);
         // Read the output on another thread, so that this one can react to an interrupt.
         CompletableFuture<String> output = new CompletableFuture<>();
-        Thread.ofVirtual().start(() -> read(process, output));
+        Thread.ofVirtual().start(() -> read(process, reader, output));
         CompletableFuture<Result> ended =
                 process.onExit()
                         .thenCombine(output, (over, said) -> new Result(over.exitValue(), said));
@@ -109,7 +130,11 @@ public final class Program {
                 }
             } catch (ExecutionException e) {
                 throw new BackupException(
-                        name + " printed more than " + (MOST >> 20) + " MB and was terminated", e);
+                        "the output of %s cannot be read: %s"
+                                .formatted(
+                                        name,
+                                        Objects.requireNonNullElse(e.getCause(), e).getMessage()),
+                        e);
             } catch (InterruptedException e) {
                 terminate(process);
                 Thread.currentThread().interrupt();
@@ -144,19 +169,22 @@ public final class Program {
         builder.environment().put("LC_ALL", "C");
     }
 
-    private static void read(Process process, CompletableFuture<String> output) {
+    private static void read(
+            Process process, OutputReader reader, CompletableFuture<String> output) {
         try {
-            byte[] said = process.getInputStream().readNBytes(MOST + 1);
-            if (said.length <= MOST) {
-                output.complete(new String(said, StandardCharsets.UTF_8));
-            } else {
-                terminate(process);
-                output.completeExceptionally(new IOException("output limit exceeded"));
-            }
-        } catch (IOException e) {
-            // The program was terminated, and the code that terminated it reports why.
-            output.complete("");
+            output.complete(reader.read(process.getInputStream()));
+        } catch (IOException | RuntimeException e) {
+            terminate(process);
+            output.completeExceptionally(e);
         }
+    }
+
+    private static String readAll(InputStream output) throws IOException {
+        byte[] said = output.readNBytes(MOST + 1);
+        if (said.length > MOST) {
+            throw new IOException("it is longer than " + (MOST >> 20) + " MB");
+        }
+        return new String(said, StandardCharsets.UTF_8);
     }
 
     /**

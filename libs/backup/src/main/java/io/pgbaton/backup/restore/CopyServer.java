@@ -16,14 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A PostgreSQL server running on a restored copy. It listens only on a Unix socket in its data
@@ -32,14 +29,6 @@ import java.util.regex.Pattern;
 public final class CopyServer implements AutoCloseable {
 
     private static final String SCRIPT = "/io/pgbaton/backup/restore/run-copy";
-    public static final String LOG = "pgbaton-restore.log";
-
-    /**
-     * Matches the message that PostgreSQL logs at the end of recovery (xlogrecovery.c). The copy's
-     * log time zone is UTC.
-     */
-    private static final Pattern NEWEST =
-            Pattern.compile("last completed transaction was at log time (\\S+) ([\\d:.]+)\\+00");
 
     private static final long GOOD_ORDER_SECONDS = 120;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -86,7 +75,7 @@ public final class CopyServer implements AutoCloseable {
                                 secluded ? "yes" : "no"));
         words.addAll(
                 CopyOwner.commandLine(List.of(programs.path("postgres"), "-D", data.toString())));
-        File log = data.resolve(LOG).toFile();
+        File log = data.resolve(CopyLog.NAME).toFile();
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log);
         Program.cleanEnvironment(builder);
@@ -194,34 +183,22 @@ public final class CopyServer implements AutoCloseable {
         }
     }
 
-    /** Returns the commit time of the last replayed transaction, or empty if none was replayed. */
-    Optional<Instant> lastReplayedCommitTime() {
+    /**
+     * Returns whether recovery has ended, according to the status line of {@code postmaster.pid}.
+     */
+    boolean isReady() {
         try {
-            return Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8).stream()
-                    .map(NEWEST::matcher)
-                    .filter(Matcher::find)
-                    .map(time -> Instant.parse(time.group(1) + "T" + time.group(2) + "Z"))
-                    .reduce((first, last) -> last);
+            return Files.readAllLines(data.resolve("postmaster.pid"), StandardCharsets.ISO_8859_1)
+                    .stream()
+                    .anyMatch(line -> line.strip().equals("ready"));
         } catch (IOException e) {
-            return Optional.empty();
+            return false;
         }
     }
 
-    /**
-     * Returns the first FATAL or PANIC message in the server log, or the log's last line if there
-     * is none.
-     */
+    /** Returns the error with which the server has stopped. */
     public String startupError() {
-        try {
-            List<String> lines = Files.readAllLines(data.resolve(LOG), StandardCharsets.UTF_8);
-            return lines.stream()
-                    .filter(line -> line.contains("FATAL:") || line.contains("PANIC:"))
-                    .reduce((first, last) -> first)
-                    .map(line -> line.replaceFirst(".*(FATAL|PANIC):\\s*", ""))
-                    .orElseGet(() -> lines.isEmpty() ? "the server log is empty" : lines.getLast());
-        } catch (IOException e) {
-            return "the server log " + data.resolve(LOG) + " cannot be read";
-        }
+        return new CopyLog(data).startupError();
     }
 
     /** Shuts the server down cleanly, and waits for it to exit. */

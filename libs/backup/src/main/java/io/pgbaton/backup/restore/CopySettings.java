@@ -2,17 +2,16 @@ package io.pgbaton.backup.restore;
 
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.host.CopyOwner;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a restored copy's own configuration in place of the cluster's. With the cluster's
@@ -79,12 +78,11 @@ final class CopySettings {
     /**
      * Configures the copy to replay archived WAL at its next start.
      *
-     * @param until the recovery target time, or null to recover to the end of the WAL
      * @param timeline the value for {@code recovery_target_timeline}
      * @param segmentSize the WAL segment size in bytes; {@code min_wal_size} and {@code
      *     max_wal_size} must be at least twice as large
      */
-    void configureRecovery(@Nullable Instant until, String timeline, long segmentSize) {
+    void configureRecovery(RecoveryTarget target, String timeline, long segmentSize) {
         for (String file : FILES) {
             Path cluster = data.resolve(file);
             if (Files.exists(cluster)) {
@@ -107,10 +105,27 @@ final class CopySettings {
                         .formatted(
                                 WalSupply.COMMAND,
                                 timeline,
-                                until == null
+                                target.latest()
                                         ? ""
-                                        : "recovery_target_time = '%s'%nrecovery_target_action = 'promote'%n"
-                                                .formatted(TIME.format(until))));
+                                        : stopAt(target)
+                                                + "\nrecovery_target_action = 'promote'\n"));
+    }
+
+    private static String stopAt(RecoveryTarget target) {
+        if (target.time() != null) {
+            return "recovery_target_time = '%s'".formatted(TIME.format(target.time()));
+        }
+        if (target.restorePoint() != null) {
+            return "recovery_target_name = '%s'"
+                    .formatted(target.restorePoint().replace("\\", "\\\\").replace("'", "''"));
+        }
+        // WAL records have only the low 32 bits of a transaction ID.
+        return "recovery_target_inclusive = off\n"
+                + (target.beforeXid() == null
+                        ? "recovery_target_lsn = '%s'".formatted(target.lsn())
+                        : "recovery_target_xid = '%s'"
+                                .formatted(
+                                        Integer.toUnsignedString(target.beforeXid().intValue())));
     }
 
     /** Removes the recovery settings after recovery, so that the copy starts as a normal server. */

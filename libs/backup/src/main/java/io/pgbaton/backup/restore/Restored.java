@@ -1,9 +1,11 @@
 package io.pgbaton.backup.restore;
 
 import io.pgbaton.backup.host.CopyOwner;
+import io.pgbaton.cluster.domain.restore.RestoreResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param superuser the bootstrap superuser
  * @param pgCtl the {@code pg_ctl} program of the copy's PostgreSQL version
+ * @param deviations how the restore differed from its plan, and why
  */
 public record Restored(
         Path data,
@@ -27,7 +30,26 @@ public record Restored(
         @Nullable Instant heartbeat,
         Duration took,
         String superuser,
-        String pgCtl) {
+        String pgCtl,
+        List<String> deviations) {
+
+    Restored with(List<String> reported, Duration total) {
+        return new Restored(
+                data,
+                backup,
+                timeline,
+                newest,
+                heartbeat,
+                total,
+                superuser,
+                pgCtl,
+                List.copyOf(reported));
+    }
+
+    /** Returns what was restored, with the database's system identifier if the caller needs it. */
+    public RestoreResult result(@Nullable String system) {
+        return new RestoreResult(backup, timeline, newest, system, deviations);
+    }
 
     /** Returns the shell command with which the user can start the copy. */
     public String startCommand() {

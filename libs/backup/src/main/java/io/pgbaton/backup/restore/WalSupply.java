@@ -1,10 +1,12 @@
 package io.pgbaton.backup.restore;
 
+import io.pgbaton.backup.ArchivedFile;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.DamagedFile;
 import io.pgbaton.backup.archive.ArchivedWal;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.tool.BackupTool;
+import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.time.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,13 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the WAL files that a recovering copy requests. The copy itself has no access to the
+ * Provides the WAL files that a recovering copy requests. The copy itself has no access to the
  * repository: its {@code restore_command} creates a request file in a directory, and waits for a
- * response file there.
+ * response file there. {@link WalPrefetch} writes most responses in advance.
  *
  * <p>An unreachable repository therefore fails the recovery, whereas PostgreSQL would treat it as
  * the end of the WAL and start up. A missing or damaged segment does end the WAL, and is recorded.
@@ -33,37 +37,71 @@ final class WalSupply implements AutoCloseable {
      */
     static final String NAME = "pgbaton-wal";
 
-    /** The copy's {@code restore_command}. */
+    /**
+     * The suffix of a response. The requested file is next to it, unless the repository lacks it.
+     */
+    static final String ANSWER = ".answer";
+
+    /**
+     * The copy's {@code restore_command}. A request has the shell's process ID, because PostgreSQL
+     * may ask for a file twice.
+     */
     static final String COMMAND =
-            ": >%1$s/%%f.asked; until [ -e %1$s/%%f.answer ]; do sleep 0.01; done; rm %1$s/%%f.answer;"
-                            .formatted(NAME)
-                    + " [ -e %1$s/%%f ] && mv %1$s/%%f \"%%p\"".formatted(NAME);
+            ": >%1$s/%%f-$$.asked; until [ -e %1$s/%%f.answer ]; do sleep 0.01; done; rm %1$s/%%f.answer; [ -e %1$s/%%f ] && exec mv %1$s/%%f \"%%p\""
+                    .formatted(NAME);
 
     private final Path folder;
     private final Path data;
     private final BackupTool tool;
     private final ArchivedWal archived;
-    private final Thread thread;
+    private final boolean growing;
+    private final int highestTimeline;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final WalPrefetch prefetch;
     private volatile @Nullable String trouble;
     private volatile @Nullable String hole;
-    private volatile @Nullable String newest;
+    private volatile long newest = -1;
 
     /**
      * Starts a thread that serves the copy's requests.
      *
      * @param data the copy's data directory
+     * @param start the position at which replay starts
+     * @param growing whether segments after the listed ones are provided too. Without a recovery
+     *     target, replay might never catch up with a busy primary
+     * @param highestTimeline the highest timeline that is in use
      */
-    WalSupply(Path data, BackupTool tool, ArchivedWal archived) {
+    WalSupply(
+            Path data,
+            BackupTool tool,
+            ArchivedWal archived,
+            Lsn start,
+            boolean growing,
+            int highestTimeline) {
         this.folder = CopyOwner.createPrivateDirectory(data.resolve(NAME));
         this.data = data;
         this.tool = tool;
         this.archived = archived;
-        this.thread = Thread.ofVirtual().name("wal-supply").start(this::serve);
+        this.growing = growing;
+        this.highestTimeline = highestTimeline;
+        this.prefetch =
+                new WalPrefetch(
+                        folder,
+                        archived,
+                        archived.names().number(start),
+                        threads,
+                        segment -> tool.fetch(segment, data, folder.resolve(segment)));
+        empty();
+        prefetch.advanceTo(archived.names().number(start) - 1);
+        threads.execute(this::serve);
     }
 
-    /** Returns the error that stopped the supply of WAL, or null if there is none. */
-    @Nullable String failure() {
-        return trouble;
+    /** Throws the error that stopped the supply of WAL, if there is one. */
+    void requireNoFailure() {
+        String failure = trouble;
+        if (failure != null) {
+            throw new BackupException(failure);
+        }
     }
 
     /**
@@ -80,53 +118,98 @@ final class WalSupply implements AutoCloseable {
      * requests no later segments.
      */
     @Nullable String gapAtEndOfRecovery() {
-        String last = newest;
-        return hole == null && last != null ? archived.earlyStopError(last).orElse(null) : hole;
+        return hole == null && newest >= 0 ? archived.earlyStopError(newest).orElse(null) : hole;
     }
 
     private void serve() {
-        while (!Thread.currentThread().isInterrupted() && trouble == null) {
-            try {
-                for (String file : asked()) {
-                    answer(file);
+        try {
+            do {
+                for (Path request :
+                        files().stream()
+                                .filter(file -> file.toString().endsWith(".asked"))
+                                .toList()) {
+                    Files.delete(request);
+                    answer(String.valueOf(request.getFileName()).replaceFirst("-.*", ""));
                 }
-            } catch (BackupException e) {
-                trouble = e.getMessage();
-            } catch (IOException | UncheckedIOException e) {
-                trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
-            }
-            Wait.sleep(POLL_INTERVAL);
-        }
-    }
-
-    private List<String> asked() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.endsWith(".asked"))
-                    .map(name -> name.substring(0, name.length() - ".asked".length()))
-                    .toList();
+            } while (Wait.sleep(POLL_INTERVAL));
+        } catch (IOException | UncheckedIOException e) {
+            trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
+        } catch (RuntimeException e) {
+            trouble = e instanceof BackupException ? e.getMessage() : e.toString();
         }
     }
 
     private void answer(String file) throws IOException {
-        Files.delete(folder.resolve(file + ".asked"));
-        boolean segment = file.matches("[0-9A-F]{24}");
-        if (segment && (newest == null || archived.isLater(file, newest))) {
-            newest = file;
+        if (file.endsWith(".history")) {
+            provideHistory(file);
+        } else if (archived.names().includes(file)) {
+            long number = archived.names().number(file);
+            newest = Math.max(newest, number);
+            prefetch.advanceTo(number);
+            if (prefetch.claim(file)) {
+                return;
+            }
+            provideSegment(file, number);
         }
+        // Any other segment has WAL that is not in the timeline's history. PostgreSQL would replay
+        // it in place of a missing one.
+        Files.createFile(folder.resolve(file + ANSWER));
+    }
+
+    /**
+     * PostgreSQL gives the copy the first timeline without a history file, so a file is made up for
+     * each used timeline that the archive lacks.
+     */
+    private void provideHistory(String file) throws IOException {
+        int timeline = ArchivedFile.timelineOf(file);
+        if (timeline > archived.names().line().timeline() && timeline <= highestTimeline) {
+            CopyOwner.chown(Files.writeString(folder.resolve(file), "# in use\n"));
+        } else {
+            var _ = tool.fetch(file, data, folder.resolve(file));
+        }
+    }
+
+    private void provideSegment(String file, long number) throws IOException {
         try {
-            if (!tool.fetch(file, data, folder.resolve(file)) && segment) {
-                archived.gapError(file).ifPresent(missing -> hole = missing);
+            if ((growing || number <= archived.last())
+                    && !tool.fetch(file, data, folder.resolve(file))) {
+                Files.deleteIfExists(folder.resolve(file));
+                hole =
+                        archived.gapError(file)
+                                .orElse(
+                                        number == archived.last()
+                                                ? "WAL segment "
+                                                        + file
+                                                        + " was deleted from the repository during the restore"
+                                                : hole);
             }
         } catch (DamagedFile e) {
             Files.deleteIfExists(folder.resolve(file));
             hole = e.getMessage();
         }
-        Files.createFile(folder.resolve(file + ".answer"));
     }
 
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.toList();
+        }
+    }
+
+    private void empty() {
+        try {
+            for (Path file : files()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new BackupException("cannot empty " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Stops all downloads, and deletes the files that were not needed. */
     @Override
     public void close() {
-        thread.interrupt();
+        threads.shutdownNow();
+        threads.close();
+        empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.backup.tool;
 
+import io.pgbaton.backup.ArchivedFile;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.DamagedFile;
 import io.pgbaton.backup.DamagedPages;
@@ -11,8 +12,9 @@ import io.pgbaton.backup.archive.Repository;
 import io.pgbaton.cluster.spec.Backup;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,11 +95,27 @@ public interface BackupTool {
     /** Returns the OIDs of the tablespaces in a backup. */
     Set<String> tablespaces(TakenBackup backup);
 
-    /** Returns the repository's file for each WAL segment name, on all timelines. */
-    SortedMap<String, String> segments();
+    /**
+     * Returns the system identifier of the database that the backups are of, or empty if there is
+     * no backup.
+     */
+    Optional<String> systemIdentifier();
 
-    /** Reads a WAL segment's file completely, and returns whether it is intact. */
-    boolean verifySegment(String file);
+    /**
+     * Passes each WAL segment and history file to the consumer, in no particular order, without
+     * keeping the listing in memory.
+     */
+    void listArchive(Consumer<ArchivedFile> each);
+
+    /** Returns the content of a timeline history file. */
+    String readHistory(ArchivedFile file);
+
+    /**
+     * Reads a WAL segment completely, and returns whether it is intact.
+     *
+     * @throws BackupException if that cannot be determined
+     */
+    boolean verifySegment(ArchivedFile file);
 
     /**
      * Restores a backup's files into a data directory. Writes nothing outside the given

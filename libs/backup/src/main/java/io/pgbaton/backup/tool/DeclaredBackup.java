@@ -1,7 +1,7 @@
 package io.pgbaton.backup.tool;
 
 import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.NoBackup;
+import io.pgbaton.backup.UnreachableTarget;
 import io.pgbaton.backup.UsableBackups;
 import io.pgbaton.cluster.domain.upgrade.MajorUpgrade;
 import io.pgbaton.cluster.spec.Backup;
@@ -11,6 +11,7 @@ import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.cluster.store.Versioned;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -47,6 +48,20 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
     }
 
     /**
+     * Returns the backup configuration of a cluster file.
+     *
+     * @throws BackupException if it has no backup section
+     */
+    public static DeclaredBackup of(ClusterSpec spec, Path file) {
+        Backup backup = spec.backup();
+        if (backup == null) {
+            throw new BackupException(
+                    file + " has no spec.backup; add the repository to restore from");
+        }
+        return new DeclaredBackup(spec, backup);
+    }
+
+    /**
      * Returns the backup configuration from before the latest major upgrade; the old version's
      * backups stay in their location. Returns empty if no upgrade has moved the cluster, or if no
      * backups were configured before it.
@@ -73,7 +88,7 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
         tool.check();
         try {
             return !UsableBackups.before(tool.list(), moment).isEmpty();
-        } catch (NoBackup e) {
+        } catch (UnreachableTarget e) {
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package io.pgbaton.backup.tool;
 
+import io.pgbaton.backup.ArchivedFile;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.DamagedFile;
 import io.pgbaton.backup.PrimaryServer;
@@ -15,8 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -61,9 +63,9 @@ final class PgBackRest implements BackupTool {
             Pattern.compile("pgBackRest 2\\.(\\d+).*", Pattern.DOTALL);
 
     /**
-     * A shell script that compares a WAL file's content with the checksum in its name. It skips a
-     * file that this host has no program to decompress. It also skips a file that cannot be
-     * fetched, unless the cause is damage (pgBackRest errors 29 and 95).
+     * A shell script that compares a WAL file's content with the checksum in its name. It prints
+     * {@code intact} or {@code damaged}, or otherwise the reason why it cannot decide. pgBackRest
+     * reports a damaged encrypted file as error 29 or 95.
      */
     private static final String COMPARE =
             """
@@ -74,13 +76,19 @@ final class PgBackRest implements BackupTool {
             *.zst) unpack=zstd ;;
             *) unpack= ;;
             esac
-            for program in sha1sum $unpack; do command -v $program >/dev/null || exit 0; done
+            for program in sha1sum $unpack; do
+                command -v $program >/dev/null || { echo "install the program $program on the backup-scheduler's host"; exit; }
+            done
             sum=${1##*-} sum=${sum%%.*}
             shift
-            found=$({ fetched=$({ { "$@"; echo $? >&3; } | ${unpack:-cat} ${unpack:+-dc} 2>/dev/null | sha1sum >&4; } 3>&1)
+            found=$({ fetched=$({ { "$@"; echo $? >&3; } | { ${unpack:-cat} ${unpack:+-dc} 2>/dev/null; cat >/dev/null; } | sha1sum >&4; } 3>&1)
                 echo "$fetched"; } 4>&1)
             set -- $found
-            case $3 in 0|29|95) [ "$1" = "$sum" ] ;; esac
+            case $3 in
+            0) if [ "$1" = "$sum" ]; then echo intact; else echo damaged; fi ;;
+            29 | 95) echo damaged ;;
+            *) echo "pgBackRest error $3" ;;
+            esac
             """;
 
     private final Backup backup;
@@ -147,18 +155,53 @@ final class PgBackRest implements BackupTool {
     }
 
     @Override
-    public SortedMap<String, String> segments() {
-        return PgBackRestOutput.segments(
-                runOrThrow(
-                        "listing the archived WAL",
-                        List.of("--recurse", JSON, "repo-ls", "archive/" + backup.stanza())));
+    public Optional<String> systemIdentifier() {
+        return currentDatabase().map(PgBackRestOutput.Database::systemIdentifier);
+    }
+
+    private Optional<PgBackRestOutput.Database> currentDatabase() {
+        return PgBackRestOutput.currentDatabase(
+                runOrThrow("reading the stanza", List.of(JSON, "info")));
     }
 
     @Override
-    public boolean verifySegment(String file) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", COMPARE, "compare", file));
-        words.addAll(command(List.of("repo-get", "archive/" + backup.stanza() + "/" + file)));
-        return Program.run(words, settings.environment(), Program.Limit.FILE).succeeded();
+    public void listArchive(Consumer<ArchivedFile> each) {
+        currentDatabase()
+                .ifPresent(
+                        database ->
+                                listArchive(
+                                        "archive/" + backup.stanza() + "/" + database.archive(),
+                                        each));
+    }
+
+    private void listArchive(String directory, Consumer<ArchivedFile> each) {
+        requireGood(
+                "listing the archived WAL",
+                Program.stream(
+                        command(List.of("--recurse", JSON, "repo-ls", directory)),
+                        settings.environment(),
+                        Program.Limit.WORK,
+                        output -> ArchiveListings.readPgBackRest(output, directory, each)));
+    }
+
+    @Override
+    public String readHistory(ArchivedFile file) {
+        return runOrThrow("reading " + file.name(), List.of("repo-get", file.path()));
+    }
+
+    @Override
+    public boolean verifySegment(ArchivedFile file) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", COMPARE, "compare", file.path()));
+        words.addAll(command(List.of("repo-get", file.path())));
+        String verdict =
+                Program.run(words, settings.environment(), Program.Limit.FILE).output().strip();
+        return switch (verdict) {
+            case "intact" -> true;
+            case "damaged" -> false;
+            default ->
+                    throw new BackupException(
+                            "WAL segment " + file.name() + " cannot be read: " + verdict);
+        };
     }
 
     @Override
@@ -299,6 +342,9 @@ final class PgBackRest implements BackupTool {
                         "--type=none",
                         "--pg1-path=" + data,
                         "--tablespace-map-all=" + tablespaces,
+                        // A restore empties the spool directory, which a server on this host may be
+                        // archiving through.
+                        "--spool-path=" + data.resolve("pgbaton-spool"),
                         // With --delta, only files that differ are replaced.
                         again ? "--delta" : "--no-delta",
                         "restore"));

@@ -9,11 +9,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** Parses the JSON output of {@code pgbackrest info} and {@code repo-ls}. */
+/** Parses the JSON output of {@code pgbackrest info}. */
 final class PgBackRestOutput {
 
     /**
@@ -41,11 +40,8 @@ final class PgBackRestOutput {
      */
     static List<TakenBackup> backups(String json) {
         List<TakenBackup> backups = new ArrayList<>();
-        for (JsonNode stanza : Json.read(json, JsonNode.class)) {
-            int code = stanza.at("/status/code").asInt();
-            if (code != 0 && !EMPTY.contains(code)) {
-                throw new BackupException("the repository cannot be read: " + reason(stanza));
-            }
+        for (JsonNode stanza : stanzas(json)) {
+            requireReadable(stanza);
             for (JsonNode backup : stanza.path("backup")) {
                 if (isOfCurrentDatabase(backup.path("database"), stanza.path("db"))) {
                     backups.add(backup(backup));
@@ -53,6 +49,18 @@ final class PgBackRestOutput {
             }
         }
         return backups;
+    }
+
+    /** With a wrong encryption key, the error message in the JSON quotes binary data. */
+    private static JsonNode stanzas(String json) {
+        return Json.read(json.replaceAll("\\p{Cntrl}", " "), JsonNode.class);
+    }
+
+    private static void requireReadable(JsonNode stanza) {
+        int code = stanza.at("/status/code").asInt();
+        if (code != 0 && !EMPTY.contains(code)) {
+            throw new BackupException("the repository cannot be read: " + reason(stanza));
+        }
     }
 
     /**
@@ -72,7 +80,7 @@ final class PgBackRestOutput {
     /** Returns the numbers of all configured repositories, regardless of their contents. */
     static List<Integer> repositories(String json) {
         List<Integer> keys = new ArrayList<>();
-        for (JsonNode stanza : Json.read(json, JsonNode.class)) {
+        for (JsonNode stanza : stanzas(json)) {
             stanza.path("repo").forEach(repository -> keys.add(repository.path("key").asInt()));
         }
         return keys;
@@ -107,7 +115,7 @@ final class PgBackRestOutput {
     static boolean copiedFromPrimary(String json) {
         Set<String> noted = new HashSet<>();
         Set<String> needed = new HashSet<>();
-        for (JsonNode stanza : Json.read(json, JsonNode.class)) {
+        for (JsonNode stanza : stanzas(json)) {
             for (JsonNode backup : stanza.path("backup")) {
                 String label = backup.path("label").asText();
                 if (backup.path("annotation").path(SOURCE).asText().equals(PRIMARY)) {
@@ -124,7 +132,7 @@ final class PgBackRestOutput {
     /** Returns the files of a backup that have pages with a wrong checksum. */
     static List<String> damagedFiles(String json) {
         List<String> files = new ArrayList<>();
-        for (JsonNode stanza : Json.read(json, JsonNode.class)) {
+        for (JsonNode stanza : stanzas(json)) {
             for (JsonNode backup : stanza.path("backup")) {
                 backup.path("error-list").forEach(file -> files.add(file.asText()));
             }
@@ -135,7 +143,7 @@ final class PgBackRestOutput {
     /** Returns the OIDs of a backup's tablespaces. */
     static Set<String> tablespaces(String json) {
         Set<String> numbers = new HashSet<>();
-        for (JsonNode stanza : Json.read(json, JsonNode.class)) {
+        for (JsonNode stanza : stanzas(json)) {
             for (JsonNode backup : stanza.path("backup")) {
                 backup.path("tablespace").forEach(space -> numbers.add(space.path("oid").asText()));
             }
@@ -143,19 +151,43 @@ final class PgBackRestOutput {
         return numbers;
     }
 
-    /** Returns the file for each WAL segment in an archive listing. Empty files are ignored. */
-    static SortedMap<String, String> segments(String json) {
-        SortedMap<String, String> segments = new TreeMap<>();
-        Json.read(json, JsonNode.class)
-                .properties()
-                .forEach(
-                        entry -> {
-                            String file = entry.getKey().replaceFirst(".*/", "");
-                            if (file.matches("[0-9A-F]{24}-[0-9a-f]{40}.*")
-                                    && entry.getValue().path("size").asLong(1) > 0) {
-                                segments.put(file.substring(0, 24), entry.getKey());
-                            }
-                        });
-        return segments;
+    /**
+     * The database that a repository currently receives WAL from, and the directory of that WAL.
+     */
+    record Database(String systemIdentifier, String archive) {}
+
+    /**
+     * Returns a repository's current database, or empty if the stanza has not been created.
+     *
+     * @throws BackupException if the repository cannot be read
+     */
+    static Optional<Database> currentDatabase(String json) {
+        for (JsonNode stanza : stanzas(json)) {
+            requireReadable(stanza);
+            for (JsonNode database : stanza.path("db")) {
+                if (isOfCurrentDatabase(database, stanza.path("db"))) {
+                    return Optional.of(
+                            new Database(
+                                    database.path("system-id").asText(),
+                                    archiveOf(database, stanza)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The archive numbers its databases independently of the backups, and lists only those that
+     * have WAL or are current.
+     */
+    private static String archiveOf(JsonNode database, JsonNode stanza) {
+        String archive = database.path("version").asText() + "-" + database.path("id").asText();
+        for (JsonNode listed : stanza.path("archive")) {
+            if (listed.at("/database/id").equals(database.path("id"))
+                    && listed.at("/database/repo-key").equals(database.path("repo-key"))) {
+                archive = listed.path("id").asText();
+            }
+        }
+        return archive;
     }
 }

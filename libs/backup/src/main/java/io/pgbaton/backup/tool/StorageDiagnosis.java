@@ -69,6 +69,9 @@ record StorageDiagnosis(String advice, String cause) {
                                     + " see the primary's server log, and check whether the repository"
                                     + " is full and whether the primary's pgbackrest.conf has a valid access key"),
                     Sign.of(
+                            "(?s)unable to load info file '([^']+)'(?=.*(?:CryptoError|outside of section|missing '=' in key/value|ini section should end))",
+                            "the encryption key is wrong or missing, or the repository is not encrypted; use the key with which %s was created"),
+                    Sign.of(
                             "unable to find a valid (repository)(?!:)",
                             "the %s cannot be read; check whether it is reachable, and whether"
                                     + " pgbackrest.conf has a valid access key"));

@@ -1,5 +1,6 @@
 package io.pgbaton.backup.tool;
 
+import io.pgbaton.backup.ArchivedFile;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.DamagedPages;
 import io.pgbaton.backup.PrimaryServer;
@@ -19,9 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +62,9 @@ final class WalG implements BackupTool {
     private static final String PLACES = "places.json";
 
     private static final Map<String, String> NO_LOGIN = Map.of();
+
+    /** At this level WAL-G prints only results and errors. */
+    private static final Map<String, String> QUIET = Map.of("WALG_LOG_LEVEL", "ERROR");
 
     /** Matches an error in WAL-G's output, which may span several lines. */
     private static final Pattern ERROR =
@@ -142,7 +147,9 @@ final class WalG implements BackupTool {
             throw trouble("the backup of " + primary.node(), ended);
         }
         String first = WalGOutput.firstSegment(list().getLast());
-        if (!segments().containsKey(first)) {
+        AtomicBoolean archived = new AtomicBoolean();
+        listArchive(file -> archived.compareAndSet(false, file.name().equals(first)));
+        if (!archived.get()) {
             throw new BackupException(
                     "the backup is in the repository, but its WAL (%s) is not: archive_command on %s writes to a different repository than %s"
                             .formatted(first, primary.node(), backup.repository()));
@@ -209,19 +216,58 @@ final class WalG implements BackupTool {
     }
 
     @Override
-    public SortedMap<String, String> segments() {
-        return WalGOutput.segments(
-                runOrThrow(
-                        "listing the archived WAL",
-                        NO_LOGIN,
-                        List.of("st", "ls", "--recursive", WAL)));
+    public Optional<String> systemIdentifier() {
+        return WalGOutput.systemIdentifiers(listed()).stream().reduce((older, newer) -> newer);
     }
 
     @Override
-    public boolean verifySegment(String file) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", "\"$@\" >/dev/null", "read"));
-        words.addAll(command(List.of("st", "cat", "--decrypt", "--decompress", WAL + "/" + file)));
-        return Program.run(words, Map.of(), Program.Limit.FILE).succeeded();
+    public void listArchive(Consumer<ArchivedFile> each) {
+        Program.Result ended =
+                Program.stream(
+                        command(List.of("st", "ls", WAL)),
+                        QUIET,
+                        Program.Limit.WORK,
+                        output -> ArchiveListings.readWalG(output, WAL, each));
+        if (!ended.succeeded()) {
+            throw trouble("listing the archived WAL", ended);
+        }
+    }
+
+    @Override
+    public String readHistory(ArchivedFile file) {
+        Program.Result ended = withoutOutput("2>/dev/null", unpack(file));
+        if (!ended.succeeded()) {
+            throw trouble(
+                    "reading " + file.name(), run(NO_LOGIN, unpack(file), Program.Limit.FILE));
+        }
+        return ended.output();
+    }
+
+    /**
+     * WAL-G has the same exit status for all errors, so a file counts as damaged if it can be
+     * downloaded but not unpacked.
+     */
+    @Override
+    public boolean verifySegment(ArchivedFile file) {
+        if (withoutOutput(">/dev/null", unpack(file)).succeeded()) {
+            return true;
+        }
+        Program.Result downloaded = withoutOutput(">/dev/null", List.of("st", "cat", file.path()));
+        if (!downloaded.succeeded()) {
+            throw trouble("reading WAL segment " + file.name(), downloaded);
+        }
+        return withoutOutput(">/dev/null", unpack(file)).succeeded();
+    }
+
+    private static List<String> unpack(ArchivedFile file) {
+        return List.of("st", "cat", "--decrypt", "--decompress", file.path());
+    }
+
+    /** Runs WAL-G with a shell redirection that discards one of its outputs. */
+    private Program.Result withoutOutput(String redirection, List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "\"$@\" " + redirection, "read"));
+        words.addAll(command(arguments));
+        return Program.run(words, QUIET, Program.Limit.FILE);
     }
 
     /**
@@ -319,8 +365,7 @@ final class WalG implements BackupTool {
     private Program.Result run(
             Map<String, String> environment, List<String> words, Program.Limit limit) {
         Map<String, String> all = new TreeMap<>(environment);
-        // At this level WAL-G prints only results and errors.
-        all.put("WALG_LOG_LEVEL", "ERROR");
+        all.putAll(QUIET);
         return Program.run(command(words), all, limit);
     }
 

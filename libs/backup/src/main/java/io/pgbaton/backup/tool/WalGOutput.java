@@ -14,17 +14,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Parses WAL-G's output and the metadata that it stores with each backup. */
 final class WalGOutput {
-
-    /** Matches a WAL segment in a directory listing, with any compression suffix. */
-    private static final Pattern SEGMENT =
-            Pattern.compile("(?m)\\s(([0-9A-F]{24})(?:\\.[a-z0-9]+)?)\\s*$");
 
     /**
      * WAL-G's message when PostgreSQL aborts a backup with an error. WAL-G does not pass on the
@@ -96,16 +88,6 @@ final class WalGOutput {
                 !backup.path("backup_name").asText().contains("_D_"),
                 new Lsn(backup.path("start_lsn").asLong()),
                 null);
-    }
-
-    /** Returns the file for each WAL segment in the output of {@code st ls}. */
-    static SortedMap<String, String> segments(String listing) {
-        SortedMap<String, String> segments = new TreeMap<>();
-        Matcher segment = SEGMENT.matcher(listing);
-        while (segment.find()) {
-            segments.put(segment.group(2), segment.group(1));
-        }
-        return segments;
     }
 
     /** Returns the repository path of a backup's sentinel file, which describes the backup. */

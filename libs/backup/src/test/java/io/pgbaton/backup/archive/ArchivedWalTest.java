@@ -1,12 +1,15 @@
 package io.pgbaton.backup.archive;
 
+import static io.pgbaton.backup.MemoryArchive.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.backup.ArchivedFile;
+import io.pgbaton.backup.MemoryArchive;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.TimelineHistory;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ArchivedWalTest {
@@ -71,22 +74,40 @@ class ArchivedWalTest {
         ArchivedWal archived = archived(segment(1, 4), segment(2, 5), segment(2, 6));
 
         // Then
-        assertThat(archived.earlyStopError(segment(2, 7))).isEmpty();
-        assertThat(archived.earlyStopError(segment(2, 5)))
+        assertThat(archived.earlyStopError(7)).isEmpty();
+        assertThat(archived.earlyStopError(5))
                 .get()
                 .asString()
                 .startsWith("WAL segment 000000020000000000000005 is damaged");
     }
 
+    @Test
+    void shouldFindOneGapAmongAMillionSegments() {
+        // Given
+        SegmentNames names = new SegmentNames(LINE, 16 * MEGABYTE);
+        ArchiveListing listing = new ArchiveListing();
+        LongStream.rangeClosed(1, 1_000_000)
+                .filter(number -> number != 999_936)
+                .mapToObj(names::name)
+                .forEach(name -> listing.add(new ArchivedFile(name, name, Instant.EPOCH)));
+
+        // When
+        ArchivedWal archived = ArchivedWal.of(listing, names);
+
+        // Then
+        assertThat(archived.last()).isEqualTo(1_000_000);
+        assertThat(archived.firstGap(Lsn.parse("0/1000028"))).contains("0000000200000F4200000000");
+        assertThat(archived.upTo(999_935).firstGap(Lsn.parse("0/1000028"))).isEmpty();
+    }
+
+    @Test
+    void shouldEndBeforeTheSwitchIfTheNewTimelineHasNoSegmentYet() {
+        assertThat(archived(segment(1, 4), segment(1, 5), "00000002.history").last()).isEqualTo(4);
+        assertThat(archived().last()).isEqualTo(-1);
+    }
+
     private static ArchivedWal archived(String... segments) {
-        return ArchivedWal.of(files(List.of(segments)), LINE, MEGABYTE);
-    }
-
-    private static Map<String, String> files(List<String> segments) {
-        return segments.stream().collect(Collectors.toMap(name -> name, name -> name + ".gz"));
-    }
-
-    private static String segment(int timeline, int number) {
-        return "%08X%016X".formatted(timeline, number);
+        return ArchivedWal.of(
+                MemoryArchive.of(List.of(segments)), new SegmentNames(LINE, MEGABYTE));
     }
 }

@@ -1,14 +1,14 @@
 package io.pgbaton.backup.archive;
 
+import static io.pgbaton.backup.MemoryArchive.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pgbaton.backup.MemoryArchive;
 import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -144,7 +144,7 @@ class RepositoryTest {
     void shouldDetectWalThatTheArchiverDropped() {
         // Given: the primary reports segment 9 as archived, but the repository ends at 8
         List<TakenBackup> backups = List.of(backup("first", 1, 3, true, true));
-        ArchivedWal log = ArchivedWal.of(files(COMPLETE), LINE, MEGABYTE);
+        ArchivedWal log = archived(COMPLETE);
 
         // When / Then
         assertThat(new Repository(backups, log, segment(2, 8)).firstMissingSegment()).isEmpty();
@@ -183,8 +183,7 @@ class RepositoryTest {
     }
 
     private static Repository repository(List<TakenBackup> backups, List<String> segments) {
-        return new Repository(
-                backups, ArchivedWal.of(files(segments), LINE, MEGABYTE), segments.getLast());
+        return new Repository(backups, archived(segments), segments.getLast());
     }
 
     /** Returns a backup that starts and ends within one WAL segment. */
@@ -219,11 +218,7 @@ class RepositoryTest {
                 base);
     }
 
-    private static Map<String, String> files(List<String> segments) {
-        return segments.stream().collect(Collectors.toMap(name -> name, name -> name + ".gz"));
-    }
-
-    private static String segment(int timeline, int number) {
-        return "%08X%016X".formatted(timeline, number);
+    private static ArchivedWal archived(List<String> segments) {
+        return ArchivedWal.of(MemoryArchive.of(segments), new SegmentNames(LINE, MEGABYTE));
     }
 }

@@ -39,6 +39,6 @@ class ProgramTest {
     void shouldTerminateAProgramWithTooMuchOutput() {
         assertThatThrownBy(() -> Program.runAsCurrentUser(List.of("cat", "/dev/zero")))
                 .isInstanceOf(BackupException.class)
-                .hasMessage("cat printed more than 64 MB and was terminated");
+                .hasMessage("the output of cat cannot be read: it is longer than 64 MB");
     }
 }

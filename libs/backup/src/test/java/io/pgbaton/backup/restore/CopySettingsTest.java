@@ -6,6 +6,7 @@ import io.pgbaton.backup.InstalledPostgres;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.host.Program;
 import io.pgbaton.backup.host.ServerPrograms;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,8 @@ class CopySettingsTest {
         assertThat(made.succeeded()).as(made.output()).isTrue();
 
         // When
-        new CopySettings(data).configureRecovery(null, "current", programs.segmentSize(data));
+        new CopySettings(data)
+                .configureRecovery(RecoveryTarget.LATEST, "current", programs.segmentSize(data));
 
         // Then
         Program.Result started =

@@ -8,6 +8,7 @@ import io.pgbaton.backup.InstalledPostgres;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.host.Program;
 import io.pgbaton.backup.host.ServerPrograms;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +39,20 @@ class CopyVerifierTest {
                                 option));
         assertThat(made.succeeded()).as(made.output()).isTrue();
         CopySettings settings = new CopySettings(data);
-        settings.configureRecovery(null, "current", programs.segmentSize(data));
+        settings.configureRecovery(RecoveryTarget.LATEST, "current", programs.segmentSize(data));
         settings.clearRecoverySettings();
         Files.delete(data.resolve("recovery.signal"));
         Restored copy =
-                new Restored(data, "the backup", 1, null, null, Duration.ZERO, "ada", "pg_ctl");
+                new Restored(
+                        data,
+                        "the backup",
+                        1,
+                        null,
+                        null,
+                        Duration.ZERO,
+                        "ada",
+                        "pg_ctl",
+                        List.of());
 
         // When / Then
         CopyVerifier.check(copy);

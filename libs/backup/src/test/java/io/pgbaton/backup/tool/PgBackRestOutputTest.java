@@ -8,7 +8,6 @@ import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.cluster.domain.Lsn;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the parser with output from pgBackRest 2.55.1. */
@@ -158,26 +157,19 @@ class PgBackRestOutputTest {
     }
 
     @Test
-    void shouldFindTheSegmentsInAListing() {
+    void shouldFindTheArchiveOfTheDatabaseAfterAStanzaUpgrade() {
         // Given
-        String listing =
+        String info =
                 """
-                {".":{"type":"path"},"17-1":{"type":"path"},
-                 "17-1/0000000100000000/000000010000000000000009-3f87d5912652544d4c8e21d6791a8c24295f038f.gz":{},
-                 "17-1/0000000100000000/000000010000000000000009.00000028.backup":{},
-                 "17-1/0000000100000000/00000001000000000000000A.partial-f61e827278dd970db4fd90e71ccea6c5d5d76aee.gz":{},
-                 "17-1/0000000100000000/00000001000000000000000B-3f87d5912652544d4c8e21d6791a8c24295f038f.gz":{"size":0},
-                 "17-1/00000002.history":{}}
+                [{"archive":[{"database":{"id":1,"repo-key":1},"id":"16-1"},{"database":{"id":2,"repo-key":1},"id":"17-3"}],
+                  "db":[{"id":1,"repo-key":1,"system-id":7,"version":"16"},{"id":2,"repo-key":1,"system-id":7710450995680237267,"version":"17"}],
+                  "status":{"code":0}}]
                 """;
 
-        // When
-        var segments = PgBackRestOutput.segments(listing);
-
-        // Then
-        assertThat(segments)
-                .containsExactly(
-                        Map.entry(
-                                "000000010000000000000009",
-                                "17-1/0000000100000000/000000010000000000000009-3f87d5912652544d4c8e21d6791a8c24295f038f.gz"));
+        // When, Then
+        assertThat(PgBackRestOutput.currentDatabase(info))
+                .contains(new PgBackRestOutput.Database("7710450995680237267", "17-3"));
+        assertThat(PgBackRestOutput.currentDatabase(STANZA.formatted("", 1, "missing stanza path")))
+                .isEmpty();
     }
 }

@@ -10,7 +10,6 @@ import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.store.Json;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,25 +98,6 @@ class WalGOutputTest {
     /** Formats backups as a JSON array on one line, as WAL-G does. */
     private static String printed(String... backups) {
         return "[" + String.join(",", backups).replace("\n", "") + "]";
-    }
-
-    @Test
-    void shouldFindSegmentsOnly() {
-        // Given
-        String listing =
-                """
-                type size    last modified                           name
-                obj  1963295 2026-12-22 02:56:37.829573959 +0000 UTC 000000010000000000000001.lz4                \s
-                obj  229     2026-12-22 02:56:37.957573961 +0000 UTC 000000010000000000000002.00000028.backup.lz4\s
-                obj  66126   2026-12-22 02:56:37.969573961 +0000 UTC 000000010000000000000002.br                 \s
-                obj  41      2026-12-22 02:56:37.969573961 +0000 UTC 00000002.history.lz4                        \s
-                """;
-
-        // When / Then
-        assertThat(WalGOutput.segments(listing))
-                .containsExactly(
-                        Map.entry("000000010000000000000001", "000000010000000000000001.lz4"),
-                        Map.entry("000000010000000000000002", "000000010000000000000002.br"));
     }
 
     @Test

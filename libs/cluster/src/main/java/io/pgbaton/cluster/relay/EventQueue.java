@@ -32,6 +32,7 @@ public enum EventQueue {
                     AlertKind.ARCHIVE_BEHIND.label(),
                     AlertKind.BACKUP_FAILED.label(),
                     AlertKind.DRILL_FAILED.label(),
+                    AlertKind.WAL_CHECK_FAILED.label(),
                     AlertKind.WAL_MISSING.label());
 
     private final String service;

@@ -119,10 +119,14 @@ final class ClusterParts {
     }
 
     ClusterView view(long revision) {
+        Identities identities = value("identities", Identities.class);
+        Restoration restoration = value("restoration", Restoration.class);
         KnownServers servers =
                 KnownServers.of(
                         spec,
-                        value("identities", Identities.class),
+                        identities == null || restoration == null
+                                ? identities
+                                : restoration.applyTo(identities),
                         value("topology", Topology.class),
                         value("decider", Member.class));
         return new ClusterView(

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param version identifies what was applied: the version of the SQL script, or the UID of the pod
  *     for its extension settings
  * @param error PostgreSQL's error; empty if the change has succeeded
- * @param progress the state or result of an import; null for the other subjects
+ * @param progress the state or result of an import, or what the cluster was restored from;
+ *     otherwise null
  */
 public record PodReport(String version, String error, @Nullable String progress) {
 

@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.EpochRecord;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.restore.RecoveryTarget;
 import io.pgbaton.cluster.domain.restore.Restoration;
 import io.pgbaton.cluster.domain.restore.Restoration.State;
 import io.pgbaton.cluster.domain.restore.RestoreProgress;
@@ -16,7 +17,7 @@ import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operations.audit.OperationRecord;
 import io.pgbaton.operations.audit.OperationType;
 import io.pgbaton.operations.audit.Requester;
-import java.time.Instant;
+import io.pgbaton.operations.pod.PodReport;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -51,14 +52,13 @@ public final class RestoreRequests {
     /**
      * The operator's parameters for an in-place restore.
      *
-     * @param until the recovery target time; null to recover to the end of the WAL archive
      * @param source the node that restores from the backup repository; null for the primary
      * @param gone the nodes that the author confirms are no longer running
      * @param discard whether the old data may be deleted if there is no disk space for both copies
      */
     public record RestoreParameters(
             Requester by,
-            @Nullable Instant until,
+            RecoveryTarget target,
             @Nullable String source,
             Set<String> gone,
             boolean discard) {
@@ -77,6 +77,7 @@ public final class RestoreRequests {
         RunByPatroni.refuseIfPatroni(spec, INSTEAD);
         SiteRequests.refuseIfTwoSites(spec, "an in-place restore");
         ClusterSnapshot keys = ClusterSnapshot.read(orders.store(), orders.cluster());
+        refuseIfResource(spec);
         Topology topology =
                 keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);
         List<String> there =
@@ -94,8 +95,8 @@ public final class RestoreRequests {
                 wish.by().id(),
                 wish.by().author(),
                 orders.now(),
-                wish.until(),
-                Restoration.timelineAt(last, wish.until(), sealed),
+                Restoration.untilFor(wish.target()),
+                sealed,
                 sealed,
                 source,
                 Restoration.promiseAbove(newest(keys)),
@@ -103,7 +104,22 @@ public final class RestoreRequests {
                 wish.discard(),
                 State.RUNNING,
                 null,
-                last == null ? List.of() : last.detours());
+                last == null ? List.of() : last.detours(),
+                wish.target(),
+                null,
+                null);
+    }
+
+    /**
+     * Only the pods of a BatonCluster store reports. The operator gives the decider no way to
+     * restart them.
+     */
+    private void refuseIfResource(ClusterSpec spec) {
+        if (!PodReport.readAll(orders.store(), orders.cluster()).isEmpty()) {
+            throw RequestFailedException.invalid(
+                    spec.name()
+                            + " is a BatonCluster, which cannot be restored in place; create a BatonCluster with spec.restore (docs/operate/kubernetes-backups.md)");
+        }
     }
 
     /**
@@ -216,13 +232,22 @@ public final class RestoreRequests {
      */
     public Restoration run(
             Restoration planned, Requester by, Consumer<String> progress, LongConsumer sleep) {
+        RecoveryTarget target = planned.recoveryTarget();
         OperationRecord submitted =
                 orders.submit(
                         orders.record(
                                 OperationType.RESTORE,
                                 by,
                                 "time",
-                                planned.until(),
+                                target.time(),
+                                "lsn",
+                                target.lsn(),
+                                "before-xid",
+                                target.beforeXid(),
+                                "restore-point",
+                                target.restorePoint(),
+                                "timeline",
+                                target.timeline(),
                                 "node",
                                 planned.source(),
                                 "gone",

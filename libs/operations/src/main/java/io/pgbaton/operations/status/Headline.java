@@ -233,9 +233,7 @@ public record Headline(Tone tone, String text) {
     private static String restoring(Restoration order) {
         String doing = order.answer();
         return "The cluster is being restored to %s, and accepts no writes%s."
-                .formatted(
-                        order.until() == null ? "the end of the WAL archive" : order.until(),
-                        doing == null ? "" : ": " + doing);
+                .formatted(order.recoveryTarget().describe(), doing == null ? "" : ": " + doing);
     }
 
     private static String moving(Journal journal) {

@@ -246,7 +246,8 @@ class BackInTimeModelTest {
                                                 Promise.NONE,
                                                 "",
                                                 0,
-                                                NOW));
+                                                NOW,
+                                                null));
                             }
                         });
         return told;
@@ -266,6 +267,9 @@ class BackInTimeModelTest {
                 false,
                 Objects.requireNonNull(world.order()),
                 null,
-                List.of());
+                List.of(),
+                null,
+                null,
+                null);
     }
 }

@@ -47,7 +47,7 @@ class RestoreActionTest {
         // Given
         Map<String, RestoreProgress> told = new HashMap<>();
         for (String node : ALL) {
-            told.put(node, new RestoreProgress(node, "older", Step.READY, OLD, "", 0, NOW));
+            told.put(node, new RestoreProgress(node, "older", Step.READY, OLD, "", 0, NOW, null));
         }
 
         // Then
@@ -131,7 +131,10 @@ class RestoreActionTest {
                 false,
                 State.RUNNING,
                 null,
-                List.of());
+                List.of(),
+                null,
+                null,
+                null);
     }
 
     private static @Nullable RestoreAction next(
@@ -141,7 +144,8 @@ class RestoreActionTest {
                 (name, step) ->
                         told.put(
                                 name,
-                                new RestoreProgress(name, order.id(), step, OLD, "", 0, NOW)));
+                                new RestoreProgress(
+                                        name, order.id(), step, OLD, "", 0, NOW, null)));
         return RestoreAction.of(node, restored, true, order, told, ALL, "pg1").orElse(null);
     }
 }

@@ -9,10 +9,4 @@ import java.time.Instant;
  * @param after the recovery target time of the restore
  * @param until when the cluster resumed service with the restored data
  */
-public record DiscardedPeriod(int timeline, Instant after, Instant until) {
-
-    /** Returns whether a point in time lies in this period. */
-    boolean contains(Instant moment) {
-        return moment.isAfter(after) && !moment.isAfter(until);
-    }
-}
+public record DiscardedPeriod(int timeline, Instant after, Instant until) {}

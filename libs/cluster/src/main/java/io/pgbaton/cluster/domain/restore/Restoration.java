@@ -1,6 +1,7 @@
 package io.pgbaton.cluster.domain.restore;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.request.OperatorRequest;
 import java.time.Instant;
@@ -15,9 +16,12 @@ import org.jspecify.annotations.Nullable;
  * "Back in time"). An operator writes it in state {@link State#RUNNING} and may cancel it; the
  * decider completes it. While it runs, the decider makes no other decisions for the cluster.
  *
- * @param until the recovery target time; null to recover to the end of the WAL archive
- * @param timeline the timeline to recover along; 0 for the latest one in the repository
- * @param replaced the cluster's timeline before the restore; 0 if unknown
+ * @param until the recovery target as versions without {@code target} read it; see {@link
+ *     #untilFor}
+ * @param timeline the timeline that the plan announced if {@code backup} is set, and otherwise the
+ *     cluster's; 0 if unknown
+ * @param replaced the cluster's timeline before the restore; 0 if it is unknown, or if the
+ *     repository is another database's
  * @param source the node that restores from the repository; all other nodes are cloned from it
  * @param promise the promise written to the restored data, for an epoch above every epoch ever
  *     started
@@ -27,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * @param answer what the restore is waiting for, or how it ended; null if there is nothing to
  *     report
  * @param detours the periods discarded by this and earlier completed restores, oldest first
+ * @param target the recovery target; null in a request of an earlier version
+ * @param backup the backup that the plan announced; null if the requester could not read the
+ *     repository
+ * @param result what was restored; null until all nodes have the restored data, and if a node of an
+ *     earlier version did it
  */
 public record Restoration(
         String id,
@@ -41,7 +50,10 @@ public record Restoration(
         boolean discard,
         State state,
         @Nullable String answer,
-        List<DiscardedPeriod> detours)
+        List<DiscardedPeriod> detours,
+        @Nullable RecoveryTarget target,
+        @Nullable String backup,
+        @Nullable RestoreResult result)
         implements OperatorRequest {
 
     /**
@@ -95,27 +107,64 @@ public record Restoration(
     }
 
     /**
-     * Returns the timeline on which to find a recovery target time. A period that an earlier
-     * restore discarded is not part of any later timeline.
-     *
-     * @param newest the cluster's latest restore; null if there was none
-     * @param moment the recovery target time; null for the present
-     * @param sealed the cluster's current timeline
+     * Returns the value of {@code until} for a target. Earlier versions know only a time and the
+     * end of the archive, and omit {@code target} when they rewrite a request. For any other target
+     * they get a time that precedes every backup, so that the restore fails instead of returning
+     * other data.
      */
-    public static int timelineAt(
-            @Nullable Restoration newest, @Nullable Instant moment, int sealed) {
-        if (newest == null || moment == null) {
-            return sealed;
-        }
-        return newest.detours.stream()
-                .filter(detour -> detour.contains(moment))
-                .findFirst()
-                .map(DiscardedPeriod::timeline)
-                .orElse(sealed);
+    public static @Nullable Instant untilFor(RecoveryTarget target) {
+        return target.equals(RecoveryTarget.at(target.time())) ? target.time() : Instant.EPOCH;
     }
 
-    public Restoration withStatus(@Nullable String told) {
-        return in(state, told, gone, discard, detours);
+    /** Returns the recovery target, whichever version wrote the request. */
+    public RecoveryTarget recoveryTarget() {
+        return target == null ? RecoveryTarget.at(until) : target;
+    }
+
+    /**
+     * Returns a copy of this request with the plan that was made from the repository.
+     *
+     * @param sameDatabase whether the repository's backups are of the database that the cluster has
+     *     now
+     */
+    public Restoration withPlan(String label, int planned, boolean sameDatabase) {
+        return new Restoration(
+                id,
+                author,
+                asked,
+                until,
+                planned,
+                sameDatabase ? replaced : 0,
+                source,
+                promise,
+                gone,
+                discard,
+                state,
+                answer,
+                detours,
+                target,
+                label,
+                result);
+    }
+
+    /** Returns a copy of this request with what its source has restored. */
+    public Restoration withResult(RestoreResult restored) {
+        return in(state, answer, gone, discard, detours, restored);
+    }
+
+    /**
+     * Returns the identities as they apply to the restored data while this request is running. That
+     * data has another system identifier if it replaces an empty database.
+     */
+    public Identities applyTo(Identities identities) {
+        String system = result == null ? null : result.system();
+        return hasEnded() || system == null || identities.system() == null
+                ? identities
+                : new Identities(system, identities.nodes(), identities.routes());
+    }
+
+    public Restoration withStatus(@Nullable String message) {
+        return in(state, message, gone, discard, detours, result);
     }
 
     /**
@@ -125,32 +174,40 @@ public record Restoration(
     public Restoration withConfirmations(Set<String> more, boolean deletes) {
         Set<String> all = new TreeSet<>(gone);
         all.addAll(more);
-        return in(state, answer, all, discard || deletes, detours);
+        return in(state, answer, all, discard || deletes, detours, result);
     }
 
-    public Restoration cancelled(String told) {
-        return in(State.CANCELLED, told, gone, discard, detours);
+    public Restoration cancelled(String message) {
+        return in(State.CANCELLED, message, gone, discard, detours, result);
     }
 
     /**
      * Returns a copy of this request after the cluster has resumed service with the restored data.
      */
-    public Restoration done(String told, Instant now) {
+    public Restoration done(String message, Instant now) {
         List<DiscardedPeriod> all = new ArrayList<>(detours);
-        if (until != null && replaced > 0) {
-            all.add(new DiscardedPeriod(replaced, until, now));
+        Instant after = recoveryTarget().time();
+        if (after != null && replaced > 0) {
+            all.add(new DiscardedPeriod(replaced, after, now));
         }
-        return in(State.DONE, told, gone, discard, all);
+        return in(
+                State.DONE,
+                result == null ? message : message + "; " + result.describe(),
+                gone,
+                discard,
+                all,
+                result);
     }
 
     private Restoration in(
             State next,
-            @Nullable String told,
+            @Nullable String message,
             Set<String> off,
             boolean deletes,
-            List<DiscardedPeriod> given) {
+            List<DiscardedPeriod> given,
+            @Nullable RestoreResult restored) {
         return new Restoration(
                 id, author, asked, until, timeline, replaced, source, promise, off, deletes, next,
-                told, given);
+                message, given, target, backup, restored);
     }
 }

@@ -2,6 +2,7 @@ package io.pgbaton.cluster.domain.restore;
 
 import io.pgbaton.cluster.domain.Promise;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's progress in a {@link Restoration}. It is written from the node's host while no server
@@ -13,6 +14,7 @@ import java.time.Instant;
  * @param size the size of the restored data in bytes; 0 if the node has none yet
  * @param at when this record was written; it is refreshed during the work, so that a stalled node
  *     can be distinguished from a slow one
+ * @param result what the source node has restored; null until then, and on the other nodes
  */
 public record RestoreProgress(
         String node,
@@ -21,7 +23,8 @@ public record RestoreProgress(
         Promise promised,
         String doing,
         long size,
-        Instant at) {
+        Instant at,
+        @Nullable RestoreResult result) {
 
     /** The step that a node has reached in an in-place restore. */
     public enum Step {

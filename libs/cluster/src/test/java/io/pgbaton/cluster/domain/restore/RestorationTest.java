@@ -3,35 +3,77 @@ package io.pgbaton.cluster.domain.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.restore.Restoration.State;
+import io.pgbaton.cluster.store.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RestorationTest {
 
-    /**
-     * An operator who restored to too early a time must be able to recover to a time in the
-     * discarded period.
-     */
     @Test
-    void shouldFindATargetTimeOnTheTimelineThatWasCurrentThen() {
-        // Given: a restore to 2:00 that completes at 3:20, and a restore to 2:30 that completes at
-        // 4:00
-        Restoration first = order("02:00", 3, 3, null).done("", at("03:20"));
-        int then = Restoration.timelineAt(first, at("02:30"), 4);
-        Restoration second = order("02:30", then, 4, first).done("", at("04:00"));
+    void shouldRecordTheResultAndTheDiscardedPeriod() {
+        // Given
+        RestoreResult result =
+                new RestoreResult("b1", 3, at("01:59"), "7", List.of("b2 has expired"));
+
+        // When
+        Restoration done =
+                order("02:00", 3, 3, null)
+                        .withResult(result)
+                        .done("pg1 is the primary", at("03:20"));
 
         // Then
-        assertThat(then).isEqualTo(3);
-        assertThat(Restoration.timelineAt(second, at("01:00"), 5)).isEqualTo(5);
-        assertThat(Restoration.timelineAt(second, at("02:45"), 5)).isEqualTo(3);
-        assertThat(Restoration.timelineAt(second, at("03:40"), 5)).isEqualTo(4);
-        assertThat(Restoration.timelineAt(second, at("04:10"), 5)).isEqualTo(5);
-        assertThat(Restoration.timelineAt(second, null, 5)).isEqualTo(5);
-        assertThat(Restoration.timelineAt(null, at("02:45"), 5)).isEqualTo(5);
+        assertThat(done.answer())
+                .isEqualTo(
+                        "pg1 is the primary; backup b1, timeline 3, last commit at 2026-12-23T01:59:00Z (b2 has expired)");
+        assertThat(done.detours())
+                .containsExactly(new DiscardedPeriod(3, at("02:00"), at("03:20")));
+        assertThat(Json.read(Json.write(done), Restoration.class)).isEqualTo(done);
+        assertThat(order("02:30", 3, 4, done).done("done", at("04:00")).answer()).isEqualTo("done");
+    }
+
+    @Test
+    void shouldExpectTheRestoredSystemIdentifierUnlessItIsCanceled() {
+        // Given
+        Identities empty = new Identities("8", Map.of());
+        Restoration running = order("02:00", 3, 0, null);
+
+        // When
+        Restoration ready = running.withResult(new RestoreResult("b1", 3, null, "7", List.of()));
+
+        // Then
+        assertThat(running.applyTo(empty)).isEqualTo(empty);
+        assertThat(ready.applyTo(empty).system()).isEqualTo("7");
+        assertThat(ready.cancelled("by ann").applyTo(empty)).isEqualTo(empty);
+    }
+
+    @Test
+    void shouldForgetTheTimelineOfAnotherDatabase() {
+        // When
+        Restoration planned = order("02:00", 1, 1, null).withPlan("b1", 3, false);
+
+        // Then
+        assertThat(planned.backup()).isEqualTo("b1");
+        assertThat(planned.timeline()).isEqualTo(3);
+        assertThat(planned.done("", at("03:20")).detours()).isEmpty();
+        assertThat(order("02:00", 4, 4, null).withPlan("b1", 3, true).replaced()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldGiveEarlierVersionsOnlyATargetThatTheyUnderstand() {
+        assertThat(order("02:00", 3, 3, null).recoveryTarget())
+                .isEqualTo(RecoveryTarget.at(at("02:00")));
+        assertThat(Restoration.untilFor(RecoveryTarget.LATEST)).isNull();
+        assertThat(Restoration.untilFor(RecoveryTarget.at(at("02:00")))).isEqualTo(at("02:00"));
+        assertThat(Restoration.untilFor(RecoveryTarget.LATEST.onTimeline(2)))
+                .isEqualTo(Instant.EPOCH);
+        assertThat(Restoration.untilFor(new RecoveryTarget(null, null, 700L, null, null)))
+                .isEqualTo(Instant.EPOCH);
     }
 
     @Test
@@ -69,6 +111,9 @@ class RestorationTest {
                 false,
                 State.RUNNING,
                 null,
-                last == null ? List.of() : last.detours());
+                last == null ? List.of() : last.detours(),
+                null,
+                null,
+                null);
     }
 }

@@ -1,50 +1,54 @@
-package io.pgbaton.scheduler.work;
+package io.pgbaton.backup;
 
-import io.pgbaton.backup.BackupException;
-import io.pgbaton.backup.PrimaryServer;
-import io.pgbaton.backup.StandbyBackupException;
-import io.pgbaton.backup.StandbyServer;
-import io.pgbaton.backup.TakenBackup;
 import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Lsn;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory backup tool and repository that copies no files. Every backup starts and ends in WAL
  * segment 8.
  */
-final class MemoryRepository implements BackupTool {
+public final class MemoryRepository implements BackupTool {
 
+    private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
     private static final String SEGMENT = "000000020000000000000008";
 
     private final List<TakenBackup> backups = new ArrayList<>();
+    private final List<ArchivedFile> archive =
+            new ArrayList<>(List.of(new ArchivedFile(SEGMENT, SEGMENT, NOON)));
+    private final List<String> verified = new ArrayList<>();
+    private final Set<String> damaged = new HashSet<>();
     private boolean standbysAway;
     private @Nullable String refusal;
 
     /** Makes all later backups from a standby fail, as if it were unreachable. */
-    void loseStandbys() {
+    public void loseStandbys() {
         standbysAway = true;
     }
 
-    /** Makes all later attempts to list the backups fail with this message. */
-    void refuse(String why) {
+    /**
+     * Makes all later attempts to list the backups fail with this message, or succeed if it is
+     * null.
+     */
+    public void refuse(@Nullable String why) {
         refusal = why;
     }
 
     /** Adds a backup to the repository, with or without damaged pages. */
-    void add(String label, boolean sound, @Nullable String base) {
+    public void add(String label, boolean sound, @Nullable String base) {
         backups.add(
                 new TakenBackup(
                         label,
-                        ArchivingCluster.NOON,
-                        ArchivingCluster.NOON.plusSeconds(backups.size()),
+                        NOON,
+                        NOON.plusSeconds(backups.size()),
                         2,
                         Lsn.parse("0/800200"),
                         1,
@@ -77,9 +81,34 @@ final class MemoryRepository implements BackupTool {
         return List.copyOf(backups);
     }
 
+    /** Adds a WAL segment to the archive. */
+    public void archive(String segment, Instant at) {
+        archive.add(new ArchivedFile(segment, segment, at));
+    }
+
+    /** Makes a WAL segment fail its verification. */
+    public void damage(String segment) {
+        damaged.add(segment);
+    }
+
+    /** Returns the WAL segments that have been read, in order. */
+    public List<String> verified() {
+        return List.copyOf(verified);
+    }
+
     @Override
-    public SortedMap<String, String> segments() {
-        return new TreeMap<>(Map.of(SEGMENT, SEGMENT));
+    public Optional<String> systemIdentifier() {
+        return Optional.of("7");
+    }
+
+    @Override
+    public void listArchive(Consumer<ArchivedFile> each) {
+        archive.forEach(each);
+    }
+
+    @Override
+    public String readHistory(ArchivedFile file) {
+        throw new UnsupportedOperationException();
     }
 
     @Override
@@ -104,8 +133,9 @@ final class MemoryRepository implements BackupTool {
     public void prepare(PrimaryServer primary) {}
 
     @Override
-    public boolean verifySegment(String file) {
-        return true;
+    public boolean verifySegment(ArchivedFile file) {
+        verified.add(file.name());
+        return !damaged.contains(file.name());
     }
 
     @Override
