@@ -177,6 +177,8 @@ spec:
                   required: [secret]
                   properties:
                     secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the keys endpoint, bucket, and either access-key-id and secret-access-key, or key-type with the value web-id. region, prefix and ca.crt are optional." }
+                    prefix: { type: string, pattern: "^(/?[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*/?)?$", maxLength: 253, description: "The path in the bucket, in place of the Secret's prefix. Kubernetes clusters that share a bucket need different ones." }
+                    encryptionSecret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret whose entry named key encrypts the backups and the WAL, with pgBackRest. It cannot be added or changed without a new prefix." }
                     engine: { type: string, enum: [pgbackrest, wal-g], default: pgbackrest, description: The backup tool. WAL-G must be added to the image. }
                     schedule: { type: string, default: "0 2 * * *", description: The cron schedule of full backups. }
                     incremental: { type: string, description: The cron schedule of incremental backups with pgBackRest. }
@@ -187,12 +189,22 @@ spec:
                   description: Creates the cluster from backups (point-in-time recovery). This has no effect on a cluster that has data.
                   type: object
                   required: [cluster]
+                  x-kubernetes-validations:
+                    - { rule: "[has(self.time), has(self.lsn), has(self.beforeXid), has(self.restorePoint)].filter(set, set).size() <= 1", message: "specify only one of time, lsn, beforeXid and restorePoint" }
+                    - { rule: "!has(self.optional) || !self.optional || !(has(self.time) || has(self.lsn) || has(self.beforeXid) || has(self.restorePoint) || has(self.timeline))", message: "an optional restore recovers to the end of the WAL archive; remove the recovery target or optional" }
                   properties:
                     cluster: { type: string, pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", maxLength: 63, description: The name of the resource that was backed up. It need not exist any longer. }
                     namespace: { type: string, pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", maxLength: 63, description: The namespace of that resource; the default is this one. }
                     secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: The Secret of its bucket; the default is backup.secret. }
                     engine: { type: string, enum: [pgbackrest, wal-g], description: "Its backup tool; the default is backup.engine, or else pgbackrest." }
                     time: { type: string, format: date-time, description: "The recovery target, such as 2026-11-22T02:57:00+01:00; the default is the end of the WAL archive." }
+                    lsn: { type: string, pattern: "^[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}$", description: "Recovers the WAL before this position, such as 16/B374D848." }
+                    beforeXid: { type: integer, format: int64, minimum: 3, description: Stops recovery just before the transaction with this ID commits. }
+                    restorePoint: { type: string, minLength: 1, maxLength: 63, description: Recovers to the point that pg_create_restore_point gave this name. }
+                    timeline: { type: integer, format: int32, minimum: 1, description: "The timeline to recover along; the default is the one that the cluster had at the target time, and otherwise the newest." }
+                    prefix: { type: string, pattern: "^(/?[A-Za-z0-9_][-A-Za-z0-9_.]*(/[A-Za-z0-9_][-A-Za-z0-9_.]*)*/?)?$", maxLength: 253, description: "Its path in the bucket; the default is the Secret's prefix, or backup.prefix if secret is not set." }
+                    encryptionSecret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "The Secret with its encryption key; the default is backup.encryptionSecret if secret is not set." }
+                    optional: { type: boolean, description: "Whether an empty database is created if nothing is stored at that path. One manifest then serves the first installation and disaster recovery." }
                 import:
                   description: Creates the cluster from a database of another PostgreSQL server. Removing this section cancels an incomplete import.
                   type: object

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,6 +23,9 @@ abstract class OperatorBackupTest {
     private static final ResourceCluster ORDERS = ResourceCluster.of("shop", "orders");
     private static final Kubectl SHOP = ORDERS.kubectl();
     private static final ResourceCluster COPY = ResourceCluster.of("staging", "copy");
+    private static final String BACKUP =
+            "backup: { secret: s3, prefix: eu, encryptionSecret: backup-key }";
+    private static final String KEY = "an-encryption-key";
     private static final ResourceClients CLIENTS = new ResourceClients(ORDERS);
 
     @BeforeAll
@@ -31,6 +35,8 @@ abstract class OperatorBackupTest {
         TestBucket.start();
         TestBucket.describeTo(ORDERS, TestBucket.KEY);
         TestBucket.describeTo(COPY, TestBucket.KEY);
+        storeKey(ORDERS, KEY);
+        storeKey(COPY, "another-encryption-key");
         ORDERS.awaitSettled();
     }
 
@@ -48,7 +54,7 @@ abstract class OperatorBackupTest {
         int timeline = ORDERS.timeline();
 
         // When
-        ORDERS.edit("backup: { secret: s3 }");
+        ORDERS.edit(BACKUP);
         ORDERS.awaitCondition("BackedUp", "True");
         ORDERS.awaitSettled();
 
@@ -88,23 +94,62 @@ abstract class OperatorBackupTest {
 
     @Test
     @Order(2)
-    void shouldCreateAClusterInAnotherNamespaceAtAPointInTime() {
+    void shouldCreateACopyInAnotherNamespaceUpToATransaction() {
         // Given
-        String time = writeAroundARecoveryTarget();
+        ORDERS.psql(
+                ORDERS.primary(),
+                "postgres",
+                "create subscription feed connection 'host=/nowhere' publication feed with (connect = false)");
+        ORDERS.psql(ORDERS.primary(), "postgres", "alter subscription feed enable");
+        writeAroundARecoveryTarget();
+        String xid = ORDERS.sql("select xmin from steps where step = 'after'").getFirst();
         COPY.create(
                 "database: orders",
-                "backup: { secret: s3 }",
+                BACKUP,
                 "restore: { namespace: shop, cluster: orders, time: '2020-01-01T00:00:00Z' }");
-        COPY.awaitCondition("Configured", "False NotInitialized: The restore from");
+        awaitRefusal(COPY, "the encryption key is wrong or missing");
+        storeKey(COPY, KEY);
+        awaitRefusal(COPY, "the earliest possible recovery target is");
 
         // When
-        COPY.edit("restore: { time: '" + time + "' }");
+        COPY.edit("restore: { time: null, beforeXid: " + xid + " }");
         COPY.awaitRecovered();
 
         // Then
         assertThat(COPY.sql("table steps")).containsExactly("before");
+        assertThat(COPY.condition("Configured"))
+                .contains("was restored from backup ", ", last commit at ");
+        assertThat(
+                        COPY.psql(
+                                COPY.primary(),
+                                "postgres",
+                                "select subenabled, subslotname from pg_subscription"))
+                .containsExactly("f|");
         COPY.sql("insert into steps values ('copy')");
         assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
+        assertThatThrownBy(
+                        () ->
+                                ChartRelease.pgbaton(
+                                        "--cluster",
+                                        ORDERS.id(),
+                                        "restore",
+                                        "--in-place",
+                                        "--latest",
+                                        "--confirm",
+                                        ORDERS.id()))
+                .hasMessageContaining("is a BatonCluster, which cannot be restored in place");
+    }
+
+    private static void storeKey(ResourceCluster cluster, String key) {
+        cluster.apply(
+                "{ apiVersion: v1, kind: Secret, metadata: { name: backup-key }, stringData: { key: "
+                        + key
+                        + " } }");
+    }
+
+    private static void awaitRefusal(ResourceCluster cluster, String reason) {
+        ResourceCluster.await(
+                "the refusal: " + reason, () -> cluster.condition("Configured").contains(reason));
     }
 
     @Test
@@ -130,7 +175,7 @@ abstract class OperatorBackupTest {
         TestBucket.describeTo(ORDERS, "revoked");
 
         // When
-        ORDERS.create("database: orders", "imageTag: extended", "backup: { secret: s3 }");
+        ORDERS.create("database: orders", "imageTag: extended", BACKUP);
 
         // Then
         ORDERS.awaitCondition(
@@ -163,7 +208,7 @@ abstract class OperatorBackupTest {
     @Order(6)
     void shouldRecoverALostClusterFromItsOwnBackups() {
         // When
-        ORDERS.edit("restore: { cluster: orders }");
+        ORDERS.edit("restore: { cluster: orders, optional: true }");
         ORDERS.awaitSettled();
 
         // Then
@@ -182,7 +227,7 @@ abstract class OperatorBackupTest {
                         .anyMatch("wal-g"::equals),
                 "no wal-g is on the PATH");
         Instant began = Instant.now();
-        ORDERS.edit("restore: null, backup: { engine: wal-g }");
+        ORDERS.edit("restore: null, backup: { engine: wal-g, encryptionSecret: null }");
         ORDERS.awaitSettled();
         Kubectl.await(
                 "a backup with WAL-G",
@@ -197,7 +242,7 @@ abstract class OperatorBackupTest {
         COPY.create(
                 "database: orders",
                 "imageTag: extended",
-                "restore: { namespace: shop, cluster: orders, secret: s3, engine: wal-g, time: '"
+                "restore: { namespace: shop, cluster: orders, secret: s3, prefix: eu, engine: wal-g, time: '"
                         + time
                         + "' }");
         COPY.awaitRecovered();
@@ -218,6 +263,28 @@ abstract class OperatorBackupTest {
         assertThat(ORDERS.sql("show archive_mode")).containsExactly("off");
         assertThat(SHOP.list("deployments", "")).isEmpty();
         assertThat(ORDERS.condition("BackedUp")).startsWith("False NotConfigured");
+    }
+
+    @Test
+    @Order(9)
+    void shouldInitializeAClusterWhoseOptionalRestoreFindsNothing() {
+        // Given
+        lose(ORDERS);
+        TestBucket.describeTo(COPY, "revoked");
+        COPY.create(
+                "database: orders",
+                "nodes: 2",
+                "backup: { secret: s3, prefix: new }",
+                "restore: { cluster: copy, optional: true }");
+        awaitRefusal(COPY, "can be checked for earlier backups");
+
+        // When
+        TestBucket.describeTo(COPY, TestBucket.KEY);
+        COPY.awaitCondition("BackedUp", "True");
+
+        // Then
+        assertThat(COPY.sql("select to_regclass('steps') is null")).containsExactly("t");
+        assertThat(COPY.condition("Configured")).doesNotContain("restored");
     }
 
     /**

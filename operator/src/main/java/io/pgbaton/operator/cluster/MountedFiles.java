@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Versioned;
 import io.pgbaton.operator.objects.Blueprint;
-import io.pgbaton.operator.objects.Bucket;
 import io.pgbaton.operator.objects.ConfigFiles;
 import io.pgbaton.operator.objects.Digest;
 import io.pgbaton.operator.objects.ImportFiles;
@@ -16,11 +15,9 @@ import io.pgbaton.operator.objects.Sides;
 import io.pgbaton.operator.postgres.DatabaseScript;
 import io.pgbaton.operator.postgres.DeclaredRoles;
 import io.pgbaton.operator.postgres.Roles;
-import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.BatonClusterSpec;
 import io.pgbaton.operator.resource.ImportSpec;
 import io.pgbaton.operator.resource.NotAccepted;
-import io.pgbaton.operator.resource.RestoreSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,15 +85,16 @@ final class MountedFiles {
         this.hasData = hasData;
         this.plane = plane;
         this.blueprint = blueprint;
-        BackupSpec backup = blueprint.spec().backup();
-        RestoreSpec restore = blueprint.spec().restore();
+        Map<String, String> mounted =
+                plane.objects()
+                        .secretValues(blueprint.owned(blueprint.names().object(Secrets.SETUP)));
         configuration = ConfigFiles.of(blueprint);
         logins =
                 new RolePasswords(plane.objects(), blueprint)
                         .read(Objects.requireNonNull(passwords.get(Roles.APPLICATION)));
         tasks = new TreeMap<>(upgrade);
         if (!imported) {
-            tasks.putAll(importFiles(logins));
+            tasks.putAll(importFiles(logins, mounted));
         }
         String salt = blueprint.resource().getMetadata().getUid();
         script =
@@ -113,11 +111,11 @@ final class MountedFiles {
                 poolUsers.put(role.name(), Objects.requireNonNull(logins.get(role.name())));
             }
         }
-        repository =
-                backup == null
-                        ? Map.of()
-                        : RepositoryFiles.own(blueprint.names(), bucket(backup.secret()));
         Names names = blueprint.names();
+        Repositories repositories =
+                new Repositories(
+                        blueprint, secret -> plane.objects().userSecret(names.namespace(), secret));
+        repository = repositories.own();
         firstStart =
                 hasData
                         ? Map.of(
@@ -126,44 +124,19 @@ final class MountedFiles {
                                         .map(names::host)
                                         .collect(Collectors.joining(",")))
                         : Map.of("parameters.sql", DatabaseScript.initialParameters(parameters));
-        source =
-                restore == null || hasData
-                        ? Map.of()
-                        : RepositoryFiles.source(
-                                blueprint,
-                                restore,
-                                bucket(
-                                        Objects.requireNonNullElseGet(
-                                                restore.secret(),
-                                                () -> Objects.requireNonNull(backup).secret())));
+        source = repositories.source(hasData, repository, mounted);
     }
 
-    private Map<String, String> importFiles(Map<String, String> rolePasswords) {
+    private Map<String, String> importFiles(
+            Map<String, String> rolePasswords, Map<String, String> mounted) {
         ImportSpec wanted = blueprint.spec().importFrom();
         return wanted == null
-                ? ImportFiles.cancellation(
-                        plane.objects()
-                                .secretValues(
-                                        blueprint.owned(blueprint.names().object(Secrets.SETUP))))
+                ? ImportFiles.cancellation(mounted)
                 : ImportFiles.of(
                         blueprint.resource(),
                         wanted,
                         plane.objects().userSecret(blueprint.names().namespace(), wanted.secret()),
                         rolePasswords);
-    }
-
-    private Bucket bucket(String secret) {
-        Bucket bucket =
-                new Bucket(
-                        secret, plane.objects().userSecret(blueprint.names().namespace(), secret));
-        if (bucket.usesWebIdentity() && blueprint.spec().serviceAccountName() == null) {
-            throw NotAccepted.invalid(
-                    "spec.serviceAccountName",
-                    "Secret "
-                            + secret
-                            + " has the key-type web-id; name the service account that has this identity");
-        }
-        return bucket;
     }
 
     /** Stores the files. The cluster file must be in etcd. */

@@ -11,6 +11,7 @@ import io.pgbaton.operator.pki.Authority;
 import io.pgbaton.operator.postgres.Roles;
 import io.pgbaton.operator.resource.BatonCluster;
 import io.pgbaton.operator.resource.NotAccepted;
+import io.pgbaton.operator.resource.RestoreSpec;
 import io.pgbaton.operator.status.Finding;
 import io.pgbaton.operator.status.ImportStatus;
 import java.net.HttpURLConnection;
@@ -118,7 +119,8 @@ record Provisioning(ControlPlane plane, BatonCluster resource) {
 
     private String remarks(boolean hasData, Optional<String> imported, List<String> unusedClaims) {
         StringBuilder text = new StringBuilder();
-        if (hasData && resource.getSpec().restore() != null) {
+        RestoreSpec restore = resource.getSpec().restore();
+        if (hasData && restore != null && !restore.optional()) {
             text.append(
                     " The cluster already exists, so spec.restore has no effect: remove it, or see \"Disaster recovery\" in docs/operate/kubernetes-backups.md.");
         }

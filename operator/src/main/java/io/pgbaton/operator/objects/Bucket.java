@@ -1,11 +1,13 @@
 package io.pgbaton.operator.objects;
 
 import io.pgbaton.operator.resource.NotAccepted;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An S3 bucket and its credentials, as the user's Secret describes them. */
 public final class Bucket {
@@ -43,6 +45,7 @@ public final class Bucket {
     }
 
     private final Map<String, String> values;
+    private final @Nullable String encryptionKey;
 
     /**
      * Validates the values of a Secret.
@@ -50,7 +53,7 @@ public final class Bucket {
      * @throws NotAccepted if a key is unknown, missing or invalid; the message contains no value
      */
     public Bucket(String secret, Map<String, String> values) {
-        this.values = Map.copyOf(values);
+        this(values, null);
         List<String> known =
                 Stream.concat(Stream.of(Field.values()).map(Field::key), Stream.of(CA)).toList();
         for (String key : values.keySet()) {
@@ -72,6 +75,38 @@ public final class Bucket {
                                 .formatted(field.key(), secret, field.expected));
             }
         }
+    }
+
+    private Bucket(Map<String, String> values, @Nullable String encryptionKey) {
+        this.values = Map.copyOf(values);
+        this.encryptionKey = encryptionKey;
+    }
+
+    /** Returns this bucket with the resource's prefix in place of the Secret's. */
+    public Bucket withPrefix(String prefix) {
+        Map<String, String> changed = new HashMap<>(values);
+        changed.put(Field.PREFIX.key(), prefix);
+        return new Bucket(changed, encryptionKey);
+    }
+
+    /**
+     * Returns this bucket with the encryption key of a Secret.
+     *
+     * @throws NotAccepted if the Secret has no usable key; the message contains no value
+     */
+    public Bucket encryptedWith(String secret, Map<String, String> entries) {
+        String key = entries.getOrDefault("key", "").strip();
+        if (!key.matches("\\p{Graph}{16,}")) {
+            throw new NotAccepted(
+                    "InvalidSecret",
+                    "Secret %s needs an entry named key, with the backups' encryption key: at least 16 ASCII characters, without spaces or line breaks"
+                            .formatted(secret));
+        }
+        return new Bucket(values, key);
+    }
+
+    Optional<String> encryptionKey() {
+        return Optional.ofNullable(encryptionKey);
     }
 
     private String get(Field field) {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.operator.resource.BackupSpec;
 import io.pgbaton.operator.resource.RestoreSpec;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Writes the backup tools' configuration for a cluster's own repository, and for one that it is
@@ -35,6 +38,7 @@ public final class RepositoryFiles {
         files.merge(
                 PGBACKREST,
 """
+compress-type=zst
 tls-server-address=*
 tls-server-auth=%2$s=*
 tls-server-cert-file=%1$s/tls.crt
@@ -43,8 +47,17 @@ tls-server-ca-file=%1$s/ca.crt
 pg1-host-cert-file=%1$s/tls.crt
 pg1-host-key-file=%1$s/tls.key
 pg1-host-ca-file=%1$s/ca.crt
+[global:archive-push]
+archive-async=y
+spool-path=/tmp/pgbackrest-spool
 """
-                        .formatted(Pods.TLS, names.backupUser()),
+                                .formatted(Pods.TLS, names.backupUser())
+                        + Side.VERSIONS.stream()
+                                .map(
+                                        version ->
+                                                "[%s:archive-push]\npg1-path=/var/lib/postgresql/data\n"
+                                                        .formatted(stanza(version)))
+                                .collect(Collectors.joining()),
                 String::concat);
         return files;
     }
@@ -52,10 +65,7 @@ pg1-host-ca-file=%1$s/ca.crt
     /** Returns the files with which the first node of a new cluster restores a backup. */
     public static Map<String, String> source(
             Blueprint blueprint, RestoreSpec restore, Bucket bucket) {
-        BackupSpec backup = blueprint.spec().backup();
-        String engine =
-                Objects.requireNonNullElse(
-                        restore.engine(), backup == null ? BackupSpec.PGBACKREST : backup.engine());
+        String engine = engine(blueprint, restore);
         Names source =
                 new Names(
                         Objects.requireNonNullElse(
@@ -66,8 +76,27 @@ pg1-host-ca-file=%1$s/ca.crt
         files.put(
                 "source.yaml",
                 ClusterFileText.of(blueprint, side, section(engine, Pods.SETUP, side.version())));
-        files.put("time", Objects.requireNonNullElse(restore.time(), ""));
+        List<String> target = restore.targetOptions();
+        files.put("target", String.join("\n", target));
+        // Earlier images read only the time. They must fail for another target, instead of
+        // restoring other data.
+        boolean timeOnly = target.size() == (restore.time() == null ? 0 : 1);
+        files.put(
+                "time",
+                timeOnly
+                        ? Objects.requireNonNullElse(restore.time(), "")
+                        : Instant.EPOCH.toString());
+        if (restore.optional()) {
+            files.put("optional", "");
+        }
         return files;
+    }
+
+    /** Returns the tool that took the backups to restore. */
+    public static String engine(Blueprint blueprint, RestoreSpec restore) {
+        BackupSpec backup = blueprint.spec().backup();
+        return Objects.requireNonNullElse(
+                restore.engine(), backup == null ? BackupSpec.PGBACKREST : backup.engine());
     }
 
     /** Returns {@code spec.backup} of the cluster file. */
@@ -143,6 +172,13 @@ pg1-host-ca-file=%1$s/ca.crt
         files.put(
                 PGBACKREST,
                 pgBackRest(bucket, path)
+                        + bucket.encryptionKey()
+                                .map(
+                                        key ->
+                                                "repo1-cipher-type=aes-256-cbc\nrepo1-cipher-pass="
+                                                        + key
+                                                        + "\n")
+                                .orElse("")
                         + authority.map(file -> "repo1-storage-ca-file=" + file + "\n").orElse(""));
         for (int version : Side.VERSIONS) {
             ObjectNode walG = walG(bucket, path + "/wal-g" + suffix(version));
@@ -160,6 +196,7 @@ pg1-host-ca-file=%1$s/ca.crt
 log-level-file=off
 lock-path=/tmp/pgbackrest
 io-timeout=10
+process-max=4
 repo1-bundle=y
 repo1-type=s3
 repo1-path=%s/pgbackrest

@@ -99,7 +99,10 @@ public record PodResults(List<Pod> pods, PodGroup nodes, Map<String, PodReport> 
                     "The primary has not applied the current databases and roles yet.");
         }
         return report.error().isEmpty()
-                ? Finding.yes("Configured", "The databases, roles and extensions exist.")
+                ? Finding.yes(
+                        "Configured",
+                        "The databases, roles and extensions exist."
+                                + (report.progress() == null ? "" : " " + report.progress()))
                 : Finding.no(
                         "StatementFailed",
                         "The primary cannot apply spec.databases or spec.roles, and retries every minute: "

@@ -7,9 +7,9 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.pgbaton.operations.apply.ClusterFile;
 import io.pgbaton.operator.resource.NotAccepted;
 import io.pgbaton.operator.resource.Resources;
-import io.pgbaton.operator.resource.RestoreSpec;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,14 +42,17 @@ class RepositoryFilesTest {
         // Given
         Blueprint blueprint =
                 new Blueprint(
-                        Resources.orders("backup: { secret: s3, engine: " + engine + " }"),
+                        Resources.orders(
+                                "backup: { secret: s3, engine: "
+                                        + engine
+                                        + " }, restore: { cluster: old }"),
                         Resources.INSTALLATION);
 
         // When
         Map<String, String> files =
                 RepositoryFiles.source(
                         blueprint,
-                        new RestoreSpec("old", null, null, null, null),
+                        Objects.requireNonNull(blueprint.spec().restore()),
                         bucket("prefix", ""));
 
         // Then
