@@ -246,6 +246,78 @@ case_names() {
     lose_primary_under_load
 }
 
+# refuses WORDS OPTION...: runs the site playbook, which must fail with these words, and must create no database.
+refuses() {
+    local words=$1
+    shift
+    ! pgbaton hosts run ansible-playbook pgbaton.cluster.site --extra-vars "$few" "$@" >"$log" 2>&1 </dev/null || fail "the playbook did not refuse: $words"
+    grep -q "$words" "$log" || fail "the playbook failed without reporting: $words"
+    pgbaton hosts sh db1 test ! -e /var/lib/postgresql/17/main/PG_VERSION || fail "the playbook created a database"
+}
+
+all_archived() { [[ $(pgbaton hosts sh "$1" su postgres -c "psql -XAtc \"select last_archived_wal >= '$2' from pg_stat_archiver\"") == t ]]; }
+
+case_recovery() {
+    local few='{"pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}' name segment
+    make_cluster
+    step "taking a backup, switching over, and writing on the new timeline"
+    await "a backup succeeds" pgbaton hosts sh db1 pgbaton backup now
+    await "a switchover succeeds" pgbaton hosts sh db1 pgbaton switchover
+    sql 'insert into written (id) values (42)'
+    name=$(primary db1)
+    segment=$(pgbaton hosts sh "$name" su postgres -c 'psql -XAtc "select pg_walfile_name(pg_switch_wal())"')
+    await "$segment is archived" all_archived "$name" "$segment"
+    step "losing all hosts and the secrets file"
+    for name in db1 db2 db3; do pgbaton hosts kill "$name"; done
+    pgbaton hosts renew db1 db2 db3
+    rm "$hosts/pgbaton-secrets.yml"
+    refuses 'until the backup repository can be read' --extra-vars '{"pgbaton_backups": {"repo1-path": "/etc/hostname/backups"}}'
+    refuses 'set pgbaton_restore to true'
+    step "restoring the cluster with the site playbook"
+    playbook site --extra-vars pgbaton_restore=true
+    grep -q 'restored backup .*, timeline 2, last commit at' "$log" || fail "the playbook did not print what it restored"
+    password=$(sed -n 's/^  owner: //p' "$hosts/pgbaton-secrets.yml")
+    [[ $(sql 'insert into written (id) values (43); select sum(id) from written') == 85 ]] || fail "the last commit was not restored"
+    await "both standbys stream" two_standbys
+    await "a drill restores the old backup and the new timeline" pgbaton hosts sh db1 pgbaton drill now
+}
+
+# runbook HOST FIRST LAST: runs the commands of docs/operate/one-survivor.md from the first pattern to the last.
+runbook() {
+    sed -n "/$2/,/$3/p" "$here/docs/operate/one-survivor.md" | sed 's/^ *//; /^```/d; s/--force --fenced/& --confirm main/' |
+        pgbaton hosts sh "$1" env "NAME=$1" sh -es
+}
+
+# survive HOST: powers off the other hosts, and follows the runbook until a client has written.
+survive() {
+    local name
+    for name in db1 db2 db3; do [[ $name == "$1" ]] || pgbaton hosts kill "$name"; done
+    runbook "$1" 'systemctl set-environment' '```' >"$log" 2>&1 || fail "etcd did not restart with one member"
+    await "the cluster file is accepted" runbook "$1" 'sed -E' '```'
+    [[ $(pgbaton hosts sh "$1" su postgres -c 'psql -XAtc "select pg_is_in_recovery()"') == f ]] ||
+        await "the survivor is promoted" runbook "$1" 'pgbaton failover' '```'
+    await "a client writes" timeout 20 "$here/pgbaton" hosts run env "PGPASSWORD=$password" psql --no-psqlrc \
+        --command='insert into written default values' "host=10.77.0.1${1#db} port=6432 dbname=app user=app"
+}
+
+quorum_commit() { [[ $(sql 'show synchronous_standby_names') == ANY* ]]; }
+
+case_survivor() {
+    make_cluster
+    sql 'insert into written default values'
+    step "losing the hosts of the primary and of one standby"
+    survive db3
+    step "replacing both hosts"
+    pgbaton hosts renew db1 db2
+    playbook site
+    await "both standbys stream" two_standbys
+    runbook db3 '^pgbaton apply' '```' >"$log" 2>&1 || fail "the original cluster file was not applied"
+    await "commits wait for a standby" quorum_commit
+    step "losing the hosts of both standbys"
+    survive db3
+    (($(sql 'select count(*) from written') >= 3)) || fail "a write is missing"
+}
+
 shared=10.77.0.10
 watchdog='{"pgbaton_pgpool": true, "pgbaton_pgpool_watchdog": true, "pgbaton_shared_address": "10.77.0.10/24",
     "pgbaton_kafka_hosts": [], "pgbaton_tls": false}'
@@ -389,7 +461,7 @@ trap 'pgbaton hosts down' EXIT
 mkdir -p "$here/target"
 (($#)) || set -- site
 for name in "$@"; do
-    declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: site, upkeep, patroni, migration, repmgr, streaming, regions, names, watchdog, watchdog-upkeep"
+    declare -F "case_$name" >/dev/null || die "hosts test: unknown case '$name'." "Cases: site, upkeep, patroni, migration, repmgr, streaming, regions, names, recovery, survivor, watchdog, watchdog-upkeep"
     if [[ $name == regions ]]; then pgbaton hosts up 3 80ms; else pgbaton hosts up 3; fi
     "case_$name"
     pgbaton hosts down

@@ -8,7 +8,7 @@ hosts_suite=trixie
 # The packages of a freshly installed server.
 hosts_base=(ca-certificates systemd systemd-sysv dbus openssh-server python3 python3-apt sudo iproute2 iputils-ping procps nftables locales)
 # The packages that the playbooks install. The hosts get them from a local directory, because they have no internet access.
-hosts_packages=(postgresql-17 postgresql-client-17 etcd-server etcd-client pgbouncer pgbackrest keepalived chrony ssl-cert
+hosts_packages=(postgresql-17 postgresql-client-17 etcd-server etcd-client pgbouncer pgbackrest zstd keepalived chrony ssl-cert
     patroni python3-etcd pgpool2 iputils-arping socat haproxy repmgr postgresql-17-repmgr)
 hosts_home=$cache/hosts
 hosts_folder=$hosts_home/run
@@ -21,13 +21,14 @@ hosts() {
     up) hosts_up "${1:-3}" "${2-}" ;;
     down) hosts_down ;;
     add) hosts_add ;;
-    kill | start | renew) "host_$command" "$(host_named "${1-}")" ;;
+    kill | start) "host_$command" "$(host_named "${1-}")" ;;
+    renew) hosts_renew "${@:-}" ;;
     sh) host_sh "$(host_named "${1-}")" "${@:2}" ;;
     run) hosts_run "$@" ;;
     status) hosts_each host_status ;;
     newer) hosts_newer ;;
     test) exec bash "$here/lab/scripts/hosts-test.sh" "$here" "$@" ;;
-    *) die "hosts: unknown command '$command'." "Commands: up [NUMBER [ROUNDTRIP]], add, down, status, test [CASE...], kill|start|renew HOST, sh HOST COMMAND, run COMMAND" ;;
+    *) die "hosts: unknown command '$command'." "Commands: up [NUMBER [ROUNDTRIP]], add, down, status, test [CASE...], kill|start HOST, renew HOST..., sh HOST COMMAND, run COMMAND" ;;
     esac
 }
 
@@ -287,6 +288,11 @@ host_renew() {
     rm -rf --one-file-system -- "$home"
     host_make "$1" "$address"
     host_start "$1"
+}
+
+hosts_renew() {
+    local name
+    for name in "$@"; do host_renew "$(host_named "$name")"; done
     hosts_await
 }
 

@@ -1,7 +1,8 @@
 ---
+# The backup-scheduler runs zstd to verify the archived WAL.
 - name: Install pgBackRest
   ansible.builtin.apt:
-    name: pgbackrest
+    name: [pgbackrest, zstd]
     install_recommends: false
 
 - name: Configure pgBackRest

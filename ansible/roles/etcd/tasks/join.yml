@@ -1,34 +1,43 @@
 ---
-# Replaces the etcd member of a lost host. The remaining members still list the old member, so remove it and add this host instead.
-- name: List the etcd members
-  ansible.builtin.command:
-    argv: [sh, -ec, "{{ etcd_client }} --endpoints={{ etcd_others }} member list"]
-  register: etcd_members
-  changed_when: false
-
+# Replaces the etcd member of a lost host. The remaining members may still list the old member, so remove it and add this host instead.
 - name: Remove the lost etcd member and add this host
   ansible.builtin.command:
     argv:
       - sh
       - -ec
       - |
-        {% for line in etcd_members.stdout_lines if etcd_peer in line %}
-        {{ etcd_client }} --endpoints={{ etcd_others }} member remove {{ line.split(',') | first }}
-        {% endfor %}
+        members=$({{ etcd_client }} --endpoints={{ etcd_others }} member list)
+        for id in $(echo "$members" | grep -F {{ etcd_peer }} | cut -d , -f 1); do
+            {{ etcd_client }} --endpoints={{ etcd_others }} member remove "$id"
+        done
         {{ etcd_client }} --endpoints={{ etcd_others }} member add {{ inventory_hostname }} --peer-urls={{ etcd_peer }}
+  register: etcd_added
+  # etcd accepts no new member for some seconds after another has joined.
+  until: etcd_added.rc == 0
+  retries: 15
+  delay: 2
   changed_when: true
 
-# The drop-in is under /run and lasts until the next boot. Once a member has data, it ignores ETCD_INITIAL_CLUSTER_STATE.
+# The files are under /run and last until the next boot. Once a member has data, it ignores the ETCD_INITIAL_CLUSTER variables.
 - name: Create the runtime drop-in directory for etcd's first start
   ansible.builtin.file:
     path: /run/systemd/system/etcd.service.d
     state: directory
     mode: "0755"
 
-- name: Configure etcd to join the existing cluster
+- name: Configure etcd to join the current members
   ansible.builtin.copy:
-    dest: /run/systemd/system/etcd.service.d/join.conf
-    content: |
-      [Service]
-      Environment=ETCD_INITIAL_CLUSTER_STATE=existing
+    dest: "/run/systemd/system/etcd.service.d/{{ item.file }}"
+    content: "{{ item.text }}\n"
     mode: "0644"
+  loop:
+    - { file: join.env, text: "{{ etcd_added.stdout_lines | default([]) | select('match', 'ETCD_INITIAL_CLUSTER') | join('\n') }}" }
+    - { file: join.conf, text: "[Service]\nEnvironmentFile=/run/systemd/system/etcd.service.d/join.env" }
+  loop_control:
+    label: "{{ item.file }}"
+
+- name: Install and start the new etcd member
+  ansible.builtin.import_tasks: start.yml
+
+- name: Check the new etcd member
+  ansible.builtin.import_tasks: healthy.yml

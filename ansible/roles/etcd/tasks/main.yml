@@ -30,38 +30,27 @@
     name: etcd-client
     install_recommends: false
 
-- name: Replace the etcd member of a lost host
+# The hosts join one at a time, because a member that has been added but not started counts toward the quorum.
+- name: Replace the etcd members of lost hosts
   ansible.builtin.include_tasks: join.yml
+  loop: "{{ pgbaton_etcd_hosts }}"
+  loop_control:
+    loop_var: etcd_joining
   vars:
     etcd_known: "{{ pgbaton_etcd_hosts | map('extract', hostvars) | selectattr('etcd_data', 'defined') }}"
     etcd_with_data: "{{ etcd_known | selectattr('etcd_data.stat.exists') | map(attribute='pgbaton_host_address') }}"
     etcd_others: "{{ etcd_with_data | map('regex_replace', '^(.*)$', etcd_scheme ~ '://\\1:2379') | join(',') }}"
     etcd_peer: "{{ etcd_scheme }}://{{ pgbaton_host_address }}:2380"
   when:
+    - inventory_hostname == etcd_joining
     - not etcd_data.stat.exists
     - etcd_with_data | length > 0
 
-- name: Install etcd
-  ansible.builtin.apt:
-    name: etcd-server
-    install_recommends: false
-    dpkg_options: force-confold
-
-- name: Start etcd
-  ansible.builtin.systemd_service:
-    name: etcd.service
-    enabled: true
-    state: started
+- name: Install and start etcd
+  ansible.builtin.import_tasks: start.yml
 
 - name: Restart etcd if its configuration changed
   ansible.builtin.meta: flush_handlers
 
-- name: Wait until etcd is healthy
-  ansible.builtin.command:
-    argv: [sh, -ec, "{{ etcd_client }} --endpoints={{ etcd_scheme }}://{{ pgbaton_host_address }}:2379 endpoint health"]
-  register: etcd_health
-  until: etcd_health.rc == 0
-  retries: 60
-  delay: 1
-  changed_when: false
-  when: not ansible_check_mode
+- name: Check etcd
+  ansible.builtin.import_tasks: healthy.yml

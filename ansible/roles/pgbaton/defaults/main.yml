@@ -19,4 +19,6 @@ pgbaton_haproxy: false
 pgbaton_reads: {}
 pgbaton_backups: {}
 pgbaton_backups_schedule: "0 2 * * *"
+pgbaton_restore: false
+pgbaton_restore_target: {}
 pgbaton_shared_address: ""

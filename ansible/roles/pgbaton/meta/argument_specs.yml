@@ -110,6 +110,30 @@ argument_specs:
         description: The backup schedule, as a cron expression.
         type: str
         default: 0 2 * * *
+      pgbaton_restore:
+        description: Whether a new cluster is restored from the repository in C(pgbaton_backups). This has no effect if a host has data.
+        type: bool
+        default: false
+      pgbaton_restore_target:
+        description: The recovery target of C(pgbaton_restore). The default is the end of the WAL archive.
+        type: dict
+        default: {}
+        options:
+          time:
+            description: Recover to this time, for example C("2026-11-22T02:57:00+01:00").
+            type: raw
+          lsn:
+            description: Recover the WAL before this position.
+            type: str
+          before_xid:
+            description: Stop just before this transaction commits.
+            type: int
+          restore_point:
+            description: Recover to the restore point of this name.
+            type: str
+          timeline:
+            description: Recover along this timeline.
+            type: int
       region:
         description: The region in which the host is located.
         type: str

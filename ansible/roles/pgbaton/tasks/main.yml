@@ -5,6 +5,14 @@
     fail_msg: pgbaton does not back up clusters that Patroni manages. Unset pgbaton_backups, and set up your own backups.
     quiet: true
 
+- name: Check that pgbaton_restore has a repository
+  ansible.builtin.assert:
+    that: pgbaton_backups | length > 0 and not pgbaton_take_over
+    fail_msg: pgbaton_restore needs the lost cluster's pgbaton_backups and pgbaton_cluster, and cannot be combined with pgbaton_take_over.
+    quiet: true
+  when: pgbaton_restore | bool
+  run_once: true
+
 - name: Check the requirements of the pgpool-II watchdog
   ansible.builtin.assert:
     that: pgbaton_watchdog_lacks | length == 0

@@ -22,6 +22,17 @@
       {{ (groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_has_data', 'defined')
       | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname')
       + groups['pgbaton']) | first }}
+    postgres_hosts_with_data: >-
+      {{ groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_has_data', 'defined')
+      | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname') }}
+
+- name: Check the backup repository before a database is created
+  ansible.builtin.include_tasks: unused.yml
+  when: postgres_is_new and pgbaton_backups | length > 0 and not pgbaton_restore | bool
+
+- name: Restore the initial primary's data from the backup repository
+  ansible.builtin.include_tasks: restore.yml
+  when: postgres_is_restored
 
 - name: Run pg_createcluster, keeping the data directory only on the initial primary
   ansible.builtin.command:
@@ -30,10 +41,16 @@
       - -ec
       - |
         pg_createcluster {{ pgbaton_postgres_version }} main
-        {% if (postgres_led or inventory_hostname != postgres_first) and not postgres_has_data.stat.exists %}
+        {% if (postgres_led or postgres_is_restored or inventory_hostname != postgres_first) and not postgres_has_data.stat.exists %}
         rm -r {{ postgres_data }}
         {% endif %}
     creates: "{{ postgres_settings }}/postgresql.conf"
+
+- name: Move the restored data into place
+  ansible.builtin.command:
+    argv: [mv, --no-target-directory, "{{ postgres_data }}.restored", "{{ postgres_data }}"]
+    creates: "{{ postgres_data }}/PG_VERSION"
+  when: postgres_is_restored and inventory_hostname == postgres_first
 
 - name: Measure the file system for the WAL
   ansible.builtin.import_tasks: disk.yml

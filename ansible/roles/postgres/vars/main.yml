@@ -3,6 +3,8 @@ postgres_unit: "postgresql@{{ pgbaton_postgres_version }}-main.service"
 postgres_data: "/var/lib/postgresql/{{ pgbaton_postgres_version }}/main"
 postgres_settings: "/etc/postgresql/{{ pgbaton_postgres_version }}/main"
 postgres_programs: "/usr/lib/postgresql/{{ pgbaton_postgres_version }}/bin"
+postgres_is_new: "{{ not postgres_led and postgres_hosts_with_data | length == 0 }}"
+postgres_is_restored: "{{ postgres_is_new and pgbaton_restore | bool }}"
 # A quarter of the file system of pg_wal.
 postgres_slot_limit: "{{ postgres_disk.stdout_lines[1] | int // 4 }}MB"
 # The lines of pg_hba.conf that allow pgbaton's roles to connect only from the hosts of the cluster.
