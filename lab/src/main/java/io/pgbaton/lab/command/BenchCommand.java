@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description =
                 "Measure the downtime of failovers and switchovers, and pgbaton's resource usage.",
-        subcommands = {RestCommand.class, ComparisonCommand.class})
+        subcommands = {RestCommand.class, ComparisonCommand.class, RestoreBenchCommand.class})
 public final class BenchCommand {
     @Command(
             mixinStandardHelpOptions = true,

@@ -71,6 +71,13 @@ final class LabOptions {
         return builder.postgres(postgres);
     }
 
+    /** Returns the options of {@code --busy} alone. */
+    static LabOptions busyLab() {
+        LabOptions options = new LabOptions();
+        options.busy = true;
+        return options;
+    }
+
     /** Returns the major version of PostgreSQL. */
     int postgres() {
         return postgres;

@@ -54,7 +54,7 @@ public record BusyProfile(RunFolder run) {
     }
 
     /** Returns the lines to append to a node's postgresql.conf; none without the profile. */
-    String settings() {
+    public String settings() {
         return enabled() ? read(file()) : "";
     }
 
