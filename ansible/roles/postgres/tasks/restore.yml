@@ -9,7 +9,7 @@
 # The restore can take hours, so it does not depend on one SSH connection. A repeated one reuses the files that it has already fetched.
 - name: Restore the backup and replay the archived WAL
   ansible.builtin.command:
-    argv: "{{ ['sh', '-euc', lookup('ansible.builtin.file', 'restore.sh'), 'restore', postgres_data, postgres_programs] + postgres_target }}"
+    argv: "{{ ['sh', '-euc', lookup('ansible.builtin.file', 'restore.sh'), 'restore', postgres_data, postgres_programs] + postgres_target | list }}"
     creates: "{{ postgres_data }}.restored"
   vars:
     postgres_target: >-

@@ -43,9 +43,7 @@ import picocli.CommandLine.Option;
             "Exit status: 0 the restore succeeded, 1 otherwise."
         },
         footer = {
-            "# Restore a copy to a point in time, without affecting the cluster",
-            "pgbaton restore --to /srv/copy --time 2026-11-22T02:57:00+01:00",
-            "# Restore a copy without etcd, up to the transaction that dropped a table",
+            "# Restore a copy up to a transaction, without etcd and without affecting the cluster",
             "pgbaton restore --to /srv/copy -f cluster.yaml --before-xid 48213",
             "# Restore the cluster itself, and discard all later commits",
             "pgbaton restore --in-place --time 2026-11-22T02:57:00+01:00"
