@@ -99,7 +99,7 @@ abstract class OperatorBackupTest {
         ORDERS.psql(
                 ORDERS.primary(),
                 "postgres",
-                "create subscription feed connection 'host=/nowhere' publication feed with (connect = false)");
+                "create subscription feed connection 'host=/nowhere' publication feed with (connect = false, synchronous_commit = on)");
         ORDERS.psql(ORDERS.primary(), "postgres", "alter subscription feed enable");
         writeAroundARecoveryTarget();
         String xid = ORDERS.sql("select xmin from steps where step = 'after'").getFirst();
