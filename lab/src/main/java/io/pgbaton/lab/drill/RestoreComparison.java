@@ -1,6 +1,5 @@
 package io.pgbaton.lab.drill;
 
-import io.pgbaton.lab.ClusterInspector;
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.cluster.LabAdoption;
 import io.pgbaton.lab.cluster.LabClusterFile;
@@ -76,15 +75,17 @@ public final class RestoreComparison {
             }
         }
         // Waits for the transactions that were committing when pgbench was stopped.
-        primary.asSuperuser(
-                "\\connect orders\nbegin; lock pgbench_history; commit;\nselect pg_switch_wal();");
+        primary.asSuperuser("\\connect orders\nbegin; lock pgbench_history; commit;");
         String expected = select(primary, CHECKSUM);
-        ClusterInspector inspector = new ClusterInspector(lab.nodes());
+        String archived =
+                "select coalesce(last_archived_wal, '') >= '%s' from pg_stat_archiver"
+                        .formatted(select(primary, "select pg_walfile_name(pg_current_wal_lsn())"));
+        primary.asSuperuser("select pg_switch_wal()");
         Await.until(
-                "the WAL to be archived",
+                "the last commit to be archived",
                 PATIENCE,
                 Duration.ofSeconds(1),
-                () -> inspector.hasArchivedItsWal(primary));
+                () -> select(primary, archived).equals("t"));
         RestoreComparison comparison = new RestoreComparison(lab, expected);
         lab.hosts().forEach(lab::kill);
         return comparison;
@@ -161,7 +162,7 @@ public final class RestoreComparison {
         if (!found.equals(expected)) {
             throw new LabFailure(
                     "the restored data differs: " + found + " instead of " + expected,
-                    "See " + data + ".");
+                    "This is a defect; please report it.");
         }
     }
 
