@@ -29,9 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record RestoredRoleUpdater(
         ClusterSpec spec, Supplier<Map<String, String>> known, Consumer<String> progress) {
 
-    /** Selects the SCRAM iteration count that was chosen for a role's password. */
-    private static final String ITERATIONS =
-            "select substring(rolpassword from '^SCRAM-SHA-256\\$(\\d+):') from pg_authid where rolname = ";
+    private static final String SECRET = "select rolpassword from pg_authid where rolname = ";
 
     /**
      * Creates or updates pgbaton's roles in the copy.
@@ -58,8 +56,11 @@ public record RestoredRoleUpdater(
             boolean replication,
             Map<String, String> secrets) {
         String name = '"' + role.replace("\"", "\"\"") + '"';
-        @Nullable String there = secrets.get(role);
-        @Nullable String secret = there == null ? computeLocalSecret(copy, server, role) : there;
+        ScramSecret restored =
+                new ScramSecret(
+                        server.tryQuery(copy.superuser(), "postgres", SECRET + Sql.literal(role))
+                                .orElse(""));
+        @Nullable String secret = currentSecret(restored, secrets.get(role), here(role));
         if (secret == null) {
             progress.accept(
                     "role "
@@ -84,20 +85,22 @@ public record RestoredRoleUpdater(
     }
 
     /**
-     * Returns a SCRAM secret computed from the role's password file on this host, or null if the
-     * password is not available.
+     * Returns a SCRAM secret of a role's current password, or null if that is unknown. The restored
+     * secret is kept if it is one, because a pool's {@code auth_file} may depend on its salt.
+     *
+     * @param announced the secret that the coordinator has computed
+     * @param local the password on this host, which may be outdated
      */
-    private @Nullable String computeLocalSecret(Restored copy, CopyServer server, String role) {
-        Optional<String> password = here(role);
-        if (password.isEmpty()) {
-            return null;
+    static @Nullable String currentSecret(
+            ScramSecret restored, @Nullable String announced, Optional<String> local) {
+        if (local.isEmpty()
+                || (announced != null && !new ScramSecret(announced).matches(local.get()))) {
+            return announced;
         }
-        int iterations =
-                server.tryQuery(copy.superuser(), "postgres", ITERATIONS + Sql.literal(role))
-                        .filter(text -> !text.isEmpty())
-                        .map(Integer::parseInt)
-                        .orElse(ScramSecret.USUAL);
-        return ScramSecret.of(password.get(), UUID.randomUUID().toString(), iterations).text();
+        return restored.matches(local.get())
+                ? restored.text()
+                : ScramSecret.of(local.get(), UUID.randomUUID().toString(), restored.iterations())
+                        .text();
     }
 
     private Optional<String> here(String role) {

@@ -6,6 +6,8 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -24,6 +26,9 @@ public record ScramSecret(String text) {
      */
     public static final int USUAL = 4096;
 
+    private static final Pattern FORMAT =
+            Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,8}):([A-Za-z0-9+/]+=*)\\$.+");
+
     private static final int KEY_BITS = 256;
     private static final int SALT_BYTES = 16;
 
@@ -34,10 +39,35 @@ public record ScramSecret(String text) {
      * @param iterations the iteration count, which determines the client's CPU cost for each login
      */
     public static ScramSecret of(String password, String salted, int iterations) {
+        return of(
+                password,
+                Arrays.copyOf(sha256(salted.getBytes(StandardCharsets.UTF_8)), SALT_BYTES),
+                iterations);
+    }
+
+    /** Returns whether this is a SCRAM secret of the password. */
+    public boolean matches(String password) {
+        Matcher parts = FORMAT.matcher(text);
+        return parts.matches()
+                && equals(of(password, Base64.getDecoder().decode(parts.group(2)), iterations()));
+    }
+
+    /** Returns the iteration count, or {@link #USUAL} if the text is not a SCRAM secret. */
+    public int iterations() {
+        Matcher parts = FORMAT.matcher(text);
+        return parts.matches() ? Integer.parseInt(parts.group(1)) : USUAL;
+    }
+
+    private static byte[] sha256(byte[] bytes) {
         try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            byte[] salt =
-                    Arrays.copyOf(sha.digest(salted.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM does not support SHA-256", e);
+        }
+    }
+
+    private static ScramSecret of(String password, byte[] salt, int iterations) {
+        try {
             byte[] key =
                     SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                             .generateSecret(
@@ -49,7 +79,7 @@ public record ScramSecret(String text) {
                             .formatted(
                                     iterations,
                                     base64.encodeToString(salt),
-                                    base64.encodeToString(sha.digest(hmac(key, "Client Key"))),
+                                    base64.encodeToString(sha256(hmac(key, "Client Key"))),
                                     base64.encodeToString(hmac(key, "Server Key"))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support SHA-256", e);
