@@ -258,18 +258,13 @@ refuses() {
 all_archived() { [[ $(pgbaton hosts sh "$1" su postgres -c "psql -XAtc \"select last_archived_wal >= '$2' from pg_stat_archiver\"") == t ]]; }
 
 case_recovery() {
-    local few='{"pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}' name segment
+    local few='{"pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}' xid
     make_cluster
     step "taking a backup, switching over, and writing on the new timeline"
     await "a backup succeeds" pgbaton hosts sh db1 pgbaton backup now
     await "a switchover succeeds" pgbaton hosts sh db1 pgbaton switchover
     sql 'insert into written (id) values (42)'
-    name=$(primary db1)
-    segment=$(pgbaton hosts sh "$name" su postgres -c 'psql -XAtc "select pg_walfile_name(pg_switch_wal())"')
-    await "$segment is archived" all_archived "$name" "$segment"
-    step "losing all hosts and the secrets file"
-    for name in db1 db2 db3; do pgbaton hosts kill "$name"; done
-    pgbaton hosts renew db1 db2 db3
+    lose_all_hosts
     rm "$hosts/pgbaton-secrets.yml"
     refuses 'until the backup repository can be read' --extra-vars '{"pgbaton_backups": {"repo1-path": "/etc/hostname/backups"}}'
     refuses 'set pgbaton_restore to true'
@@ -280,6 +275,22 @@ case_recovery() {
     [[ $(sql 'insert into written (id) values (43); select sum(id) from written') == 85 ]] || fail "the last commit was not restored"
     await "both standbys stream" two_standbys
     await "a drill restores the old backup and the new timeline" pgbaton hosts sh db1 pgbaton drill now
+    xid=$(sql 'insert into written (id) values (1000) returning xmin')
+    lose_all_hosts
+    step "restoring the cluster up to a transaction"
+    playbook site --extra-vars "{\"pgbaton_restore\": true, \"pgbaton_restore_target\": {\"before_xid\": $xid}}"
+    [[ $(sql 'select sum(id) from written') == 85 ]] || fail "the restore did not stop before transaction $xid"
+}
+
+# lose_all_hosts: archives all commits, and replaces each host with an empty one.
+lose_all_hosts() {
+    local name segment
+    name=$(primary db1)
+    segment=$(pgbaton hosts sh "$name" su postgres -c 'psql -XAtc "select pg_walfile_name(pg_switch_wal())"')
+    await "$segment is archived" all_archived "$name" "$segment"
+    step "losing all hosts"
+    for name in db1 db2 db3; do pgbaton hosts kill "$name"; done
+    pgbaton hosts renew db1 db2 db3
 }
 
 # runbook HOST FIRST LAST: runs the commands of docs/operate/one-survivor.md from the first pattern to the last.
