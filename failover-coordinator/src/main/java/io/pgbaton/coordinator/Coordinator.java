@@ -28,6 +28,7 @@ import io.pgbaton.coordinator.adapter.ObservationAuthenticator;
 import io.pgbaton.coordinator.adapter.ObservationLongPoll;
 import io.pgbaton.coordinator.adapter.ObservationPull;
 import io.pgbaton.coordinator.adapter.PoolFeed;
+import io.pgbaton.coordinator.adapter.RecoveryMetrics;
 import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.RoutineLogins;
@@ -83,13 +84,14 @@ public class Coordinator {
     private final String instance;
     private final String address;
     private final Timing timing;
-    private final Vertx vertx;
+    private final PgDialer dialer;
     private final EtcdStore store;
     private final ClusterFeed feed;
     private final EtcdMirror mirror;
     private final EtcdDataLossMarker oldCopies;
     private final EventPublisher publisher;
     private final KafkaSink events;
+    private final RecoveryMetrics recoveries;
     private final MonitorClient asking;
     private final ObservationPull pull;
     private final ObservationLongPoll news;
@@ -131,13 +133,15 @@ public class Coordinator {
                         : config.pods()
                                 ? PodDirectory.inOwnNamespace(kubernetes.get())
                                 : PodDirectory.none();
-        this.vertx = vertx;
+        this.dialer = new PgDialer(vertx);
         this.store = EtcdStore.connect(config.etcd().endpoints(), EtcdAccess.of(config.etcd()));
         Brokers brokers = Brokers.orDefault(bootstrap, kafka);
         this.publisher = new EventPublisher(brokers, "/pgbaton/failover-coordinator/" + instance);
+        this.recoveries = new RecoveryMetrics(meters);
         this.events =
                 new KafkaSink(
                         publisher,
+                        recoveries::observe,
                         brokers.configured(),
                         () -> !decidedClusters().isEmpty(),
                         new TopicCheck(brokers));
@@ -343,12 +347,16 @@ public class Coordinator {
                 gone.close();
             }
             pods.forget(view.name());
+            recoveries.removeCluster(view.name());
             return;
         }
         elections.computeIfAbsent(
                 view.name(),
-                cluster ->
-                        new DeciderElection(context(cluster, pods.open(spec)), instance, address));
+                cluster -> {
+                    recoveries.addCluster(cluster);
+                    return new DeciderElection(
+                            context(cluster, pods.open(spec)), instance, address);
+                });
         // Wake the decider: the change may be an operator's request.
         evidence(view.name()).wake();
     }
@@ -362,7 +370,7 @@ public class Coordinator {
                 evidence(cluster),
                 pools(cluster),
                 own == null ? fleet : fleet.withPlacement(own::failureDomains),
-                new PgDialer(vertx),
+                dialer,
                 timing,
                 events,
                 Clock.systemUTC(),

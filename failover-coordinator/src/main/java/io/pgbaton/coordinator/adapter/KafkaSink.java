@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(15);
 
     private final EventPublisher publisher;
+    private final Consumer<Event> observer;
     private final BooleanSupplier wanted;
     private final TopicCheck topics;
     private final Thread thread;
@@ -32,14 +34,20 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     /**
      * Creates the sink and starts the periodic check of Kafka.
      *
+     * @param observer also receives each event; must not block
      * @param named whether Kafka's address is configured explicitly; if not, Kafka is checked only
      *     after it has accepted an event
      * @param wanted whether the check is currently needed
      * @param topics the check, which this sink closes
      */
     public KafkaSink(
-            EventPublisher publisher, boolean named, BooleanSupplier wanted, TopicCheck topics) {
+            EventPublisher publisher,
+            Consumer<Event> observer,
+            boolean named,
+            BooleanSupplier wanted,
+            TopicCheck topics) {
         this.publisher = publisher;
+        this.observer = observer;
         this.named = named;
         this.wanted = wanted;
         this.topics = topics;
@@ -91,6 +99,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     @Override
     public void publish(Event event) {
         publisher.publish(event);
+        observer.accept(event);
     }
 
     @Override

@@ -70,6 +70,9 @@ class MonitoringIT {
         // Given
         Process prometheus = prometheus(FILES.resolve("pgbaton.rules.yml"));
         try {
+            // When
+            SwitchoverOrder.carryOut(LAB.lab(), LAB.topology().primary());
+
             // Then
             for (String query : queries()) {
                 await().atMost(SOON)
@@ -240,7 +243,8 @@ class MonitoringIT {
                     honor_labels: true
                     static_configs:
                       - labels: { cluster: a-company }
-                        targets: ["127.0.0.81:8080", "127.0.0.51:8081", "127.0.0.52:8081", "127.0.0.53:8081"]
+                        targets: ["127.0.0.81:8080", "127.0.0.51:8081", "127.0.0.52:8081", "127.0.0.53:8081",
+                                  "127.0.0.61:8082", "127.0.0.62:8082", "127.0.0.63:8082"]
                 """
                         .formatted(rules));
     }
