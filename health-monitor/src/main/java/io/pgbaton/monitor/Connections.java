@@ -19,7 +19,6 @@ import io.quarkus.arc.DefaultBean;
 import io.smallrye.common.annotation.Identifier;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,12 +33,6 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 @DefaultBean
 class Connections implements ExternalServices {
-
-    /**
-     * The total time allowed for a login to a busy server. Starting a new login after each timeout
-     * would keep the server busy.
-     */
-    private static final Duration LOGIN = Duration.ofSeconds(3);
 
     private final MonitorConfig config;
     private final Vertx vertx;
@@ -57,7 +50,7 @@ class Connections implements ExternalServices {
 
     @Override
     public NodeDialer dialer() {
-        return new PgDialer(vertx, LOGIN);
+        return new PgDialer(vertx);
     }
 
     @Override

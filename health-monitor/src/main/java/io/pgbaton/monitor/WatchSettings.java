@@ -55,7 +55,7 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
     }
 
     Login probeLogin(Role role) {
-        return login(role, "postgres", "pgbaton-monitor-" + vantage);
+        return new Login(role, "postgres", "pgbaton-monitor-" + vantage, false);
     }
 
     Login freshLogin(Role role) {
@@ -80,6 +80,6 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
     }
 
     private static Login login(Role role, String database, String application) {
-        return new Login(role, database, application, false);
+        return new Login(role, database, application, false).resumable(application);
     }
 }

@@ -124,6 +124,23 @@ class SilenceDetectionTest {
                 .isBetween(3000L, latency + 250 + 3000 + 250 + TIMEOUT);
     }
 
+    @Property(tries = 20)
+    void shouldKeepItsConnectionToAFrozenNodeUntilAnotherOneWorks(
+            @ForAll @IntRange(min = 7000, max = 60_000) int thawedAt) {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000);
+        vantage.frozenFrom = 900;
+        vantage.frozenUntil = thawedAt;
+        vantage.rejectsFrom = 900;
+
+        // When
+        vantage.runUntil(thawedAt + 2000);
+
+        // Then: the answer to the first probe is too old to be reported
+        assertThat(vantage.seen.getLast().outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+        assertThat(vantage.seen).allMatch(seen -> seen.latencyMillis() <= 6000);
+    }
+
     @Test
     void shouldOpenOneConnectionAtATimeToALostNode() {
         // Given

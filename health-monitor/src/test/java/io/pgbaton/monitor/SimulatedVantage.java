@@ -39,6 +39,14 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
     /** The time from which the primary's port refuses connections. */
     long refusesFrom = FOREVER;
 
+    /** The time from which each login is rejected, as by a server without a free connection. */
+    long rejectsFrom = FOREVER;
+
+    /** The period in which the primary is frozen. It answers the waiting statements afterwards. */
+    long frozenFrom = FOREVER;
+
+    long frozenUntil = FOREVER;
+
     int logins;
     long standbysProbedAt;
 
@@ -94,8 +102,18 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
         return OptionalLong.empty();
     }
 
+    /** Runs the watch until the given time. */
+    void runUntil(long end) {
+        while (time.millis() < end) {
+            time.runUntil(watch.run(), () -> false);
+        }
+    }
+
     private Session connect(Duration timeout) throws NodeException {
         logins++;
+        if (time.millis() >= rejectsFrom) {
+            throw new NodeException(Kind.REJECTED, "53300", "too many clients");
+        }
         exchange(timeout, Kind.REFUSED);
         return new FakeSession() {
             @Override
@@ -112,6 +130,9 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
             throw new NodeException(ifDown, null, "not running");
         }
         long needed = sent >= slowFrom ? latency : 1;
+        if (sent >= frozenFrom && sent < frozenUntil) {
+            needed += frozenUntil - sent;
+        }
         if ((sent >= lostFrom && sent < lostUntil) || needed > timeout.toMillis()) {
             time.sleepUntil(sent + timeout.toMillis());
             throw new NodeException(Kind.SILENT, null, "no answer");

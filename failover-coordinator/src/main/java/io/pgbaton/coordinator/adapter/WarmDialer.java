@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class WarmDialer implements NodeDialer, AutoCloseable {
 
     /** Nothing waits for these logins, and a timeout would only cost another one. */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofSeconds(8);

@@ -153,7 +153,12 @@ public final class IdentityWatch implements AutoCloseable {
         since.postpone(name, RETRY);
         IdentityResult result =
                 new Identification(
-                                decider.dialer(),
+                                (address, login, timeout) ->
+                                        decider.dialer()
+                                                .connect(
+                                                        address,
+                                                        login.resumable("identity"),
+                                                        timeout),
                                 known.declared().credentials().control(),
                                 TIMEOUT,
                                 millis -> Wait.sleep(Duration.ofMillis(millis)),

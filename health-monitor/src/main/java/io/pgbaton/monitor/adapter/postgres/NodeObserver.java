@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one node over a connection that stays open between probes. A probe that times out leaves
- * its query running, and a later probe returns the answer, so a slow server needs no new login
- * (docs/decisions/0142). Used by a single thread.
+ * its query running, and a later probe returns the answer, so a slow server needs no new login. The
+ * connection is kept until another one works (docs/decisions/0142). Used by a single thread.
  */
 public final class NodeObserver implements AutoCloseable {
 
     /**
      * How long a query is unanswered before one login begins beside it, in case the connection is
-     * dead or the node's address has changed.
+     * dead or the node's address has changed. A slow node gets twice the time of its last answer.
      */
     private static final Duration LOGIN_AFTER = Duration.ofSeconds(1);
 
@@ -40,6 +40,7 @@ public final class NodeObserver implements AutoCloseable {
     private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
     private volatile @Nullable ProbeConnection kept;
     private volatile boolean probing;
+    private Duration loginAfter = LOGIN_AFTER;
 
     private record Ended(ProbeAttempt attempt, ProbeResult result) {
 
@@ -47,9 +48,19 @@ public final class NodeObserver implements AutoCloseable {
             return result instanceof ProbeResult.Failed failed
                     && failed.outcome() == ProbeOutcome.SILENT;
         }
+
+        boolean isRejectedLogin() {
+            return result instanceof ProbeResult.Failed failed
+                    && failed.outcome() == ProbeOutcome.REJECTED
+                    && attempt.connection() == null;
+        }
     }
 
-    /** The timeouts that end an unanswered login or statement. */
+    /**
+     * The timeouts of one attempt.
+     *
+     * @param statement ends an unanswered statement on a new connection; no older answer is used
+     */
     public record Limits(Duration login, Duration statement) {
 
         /** Returns limits within which any answer arrives that counts as a sign of life. */
@@ -112,7 +123,7 @@ public final class NodeObserver implements AutoCloseable {
         ProbeAttempt own = null;
         while (true) {
             if (own == null && ended.isEmpty() && (deciding || isAttemptDue())) {
-                own = begin();
+                own = begin(deciding ? login : login.resumable("probe"));
             }
             long progress =
                     pending.stream().mapToLong(ProbeAttempt::progressAt).reduce(began, Math::max);
@@ -125,9 +136,18 @@ public final class NodeObserver implements AutoCloseable {
                             address + " did not answer within " + timeout.toMillis() + " ms");
                 }
             } else if (pending.remove(next.attempt())) {
+                if (next.isRejectedLogin()) {
+                    // The server may have no connection left to replace the established one.
+                    return next.result();
+                }
                 if (!next.isSilent()) {
                     abandonPending();
                     kept = next.attempt().connection();
+                    if (next.result() instanceof ProbeResult.Answered answered) {
+                        loginAfter =
+                                Collections.max(
+                                        List.of(LOGIN_AFTER, answered.latency().multipliedBy(2)));
+                    }
                     return next.result();
                 }
                 // An earlier attempt that has reached its limit does not shorten this probe.
@@ -139,13 +159,14 @@ public final class NodeObserver implements AutoCloseable {
     }
 
     private boolean isAttemptDue() {
-        long overdue = clock.awakeNanos() - LOGIN_AFTER.toNanos();
+        long overdue = clock.awakeNanos() - loginAfter.toNanos();
         return pending.stream()
                 .allMatch(attempt -> !attempt.needsLogin() && attempt.progressAt() <= overdue);
     }
 
-    private ProbeAttempt begin() {
-        ProbeAttempt attempt = new ProbeAttempt(kept, this::connect, clock, limits.statement());
+    private ProbeAttempt begin(Login login) {
+        ProbeAttempt attempt =
+                new ProbeAttempt(kept, () -> connect(login), clock, limits.statement());
         kept = null;
         pending.add(attempt);
         background.start(() -> run(attempt));
@@ -168,7 +189,7 @@ public final class NodeObserver implements AutoCloseable {
         }
     }
 
-    private ProbeConnection connect() throws NodeException {
+    private ProbeConnection connect(Login login) throws NodeException {
         ProbeConnection fresh =
                 new ProbeConnection(dialer.connect(address, login, limits.login()), clock);
         fresh.session()

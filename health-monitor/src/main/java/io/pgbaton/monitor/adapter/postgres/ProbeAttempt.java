@@ -16,6 +16,9 @@ final class ProbeAttempt {
 
     private static final int DIALS = 3;
 
+    /** The timeout on an established connection, which its replacement normally ends earlier. */
+    private static final Duration ESTABLISHED_LIMIT = Duration.ofHours(1);
+
     private final Connector connector;
     private final Clock clock;
     private final Duration statementLimit;
@@ -32,7 +35,8 @@ final class ProbeAttempt {
 
     /**
      * @param kept the connection of the previous attempt, or null to open a new one
-     * @param statementLimit the time after which an unanswered statement ends the attempt
+     * @param statementLimit the time after which an unanswered statement on a new connection ends
+     *     the attempt, and after which an answer is too old to be reported
      */
     ProbeAttempt(
             @Nullable ProbeConnection kept,
@@ -50,7 +54,7 @@ final class ProbeAttempt {
     ProbeResult run() {
         for (int dial = 1; ; dial++) {
             try {
-                return open().ask(statementLimit, this::recordProgress);
+                return ask(open());
             } catch (NodeException e) {
                 if (e.kind() != Kind.SQL) {
                     abort();
@@ -60,6 +64,17 @@ final class ProbeAttempt {
                 }
                 recordProgress();
             }
+        }
+    }
+
+    private ProbeResult ask(ProbeConnection open) throws NodeException {
+        Duration limit = needsLogin ? statementLimit : ESTABLISHED_LIMIT;
+        while (true) {
+            ProbeResult.Answered answer = open.ask(limit, this::recordProgress);
+            if (answer.latency().compareTo(statementLimit) <= 0) {
+                return answer;
+            }
+            recordProgress();
         }
     }
 

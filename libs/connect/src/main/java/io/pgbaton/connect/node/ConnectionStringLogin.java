@@ -108,7 +108,8 @@ public final class ConnectionStringLogin {
                 applicationName,
                 false,
                 password,
-                options.forHost(string.hostName(server)));
+                options.forHost(string.hostName(server)),
+                null);
     }
 
     private Optional<String> saved(String forDatabase, List<NodeAddress> servers) {

@@ -9,8 +9,8 @@ public interface NodeDialer {
     /**
      * Opens a session on a node.
      *
-     * @param timeout the limit for TCP, authentication and startup together; a connection that
-     *     completes later is closed
+     * @param timeout the limit for TCP, authentication and startup together; a login that takes
+     *     longer is closed, unless it is {@linkplain Login#resumable resumable}
      * @throws NodeException if the connection fails; its kind says how
      */
     Session connect(NodeAddress address, Login login, Duration timeout) throws NodeException;

@@ -7,6 +7,7 @@ import io.pgbaton.connect.node.NodeException.Kind;
 import io.vertx.pgclient.PgException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,13 @@ final class Failures {
             return new NodeException(kind, pg.getSqlState(), text, failure);
         }
         return new NodeException(kindOfConnect(failure), null, text, failure);
+    }
+
+    static NodeException ofTimeout(NodeAddress address, Duration timeout) {
+        return new NodeException(
+                Kind.SILENT,
+                null,
+                address + " did not answer within " + timeout.toMillis() + " ms");
     }
 
     static NodeException ofStatement(NodeAddress address, Throwable failure) {

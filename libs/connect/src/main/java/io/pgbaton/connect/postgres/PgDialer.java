@@ -12,7 +12,6 @@ import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
-import io.pgbaton.connect.postgres.UnfinishedLogins.Attempt;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,19 +34,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 /**
  * Connects to PostgreSQL nodes and PgBouncer admin consoles with the Vert.x client. Calls block, so
  * use virtual threads and never an event loop.
  *
- * <p>The client's own connect timeout covers only TCP. Against a frozen server the startup phase
- * stays pending, and an abandoned attempt may still succeed and leak a backend. This class
- * therefore puts a deadline on the whole login, and closes a connection that succeeds too late.
+ * <p>The dialer owns the socket of each login. When the caller's timeout expires, the socket is
+ * closed, unless the login is {@linkplain Login#resumable resumable} (docs/decisions/0143).
  */
 public final class PgDialer implements NodeDialer {
 
     /** The TCP connect timeout of a ping, which ends an attempt that its caller has abandoned. */
     private static final Duration PING_ENDS = Duration.ofSeconds(3);
+
+    /** The longest TCP connect timeout. Later retransmissions would be too far apart. */
+    private static final long LONGEST_CONNECT_MILLIS = 10_000;
 
     /**
      * The GSSENCRequest message: its length and the code 1234, 5680. Not static, because a native
@@ -56,34 +59,26 @@ public final class PgDialer implements NodeDialer {
 
     private final Vertx vertx;
     private final NetClient pings;
-    private final UnfinishedLogins unfinished;
-    private final Duration patience;
+    private final LongSupplier nanos;
+    private final LoginSlots slots;
     private final AuthMethodHistory knownLogins = new AuthMethodHistory();
 
     /** The servers that are known to accept only encrypted connections. */
     private final Set<NodeAddress> encrypted = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Creates a dialer that uses the event loops of the given Vert.x instance, without owning it.
-     * Each session's login begins after the call, which a check of reloaded settings relies on.
-     */
+    /** Creates a dialer that uses the event loops of a Vert.x instance, without owning it. */
     public PgDialer(Vertx vertx) {
-        this(vertx, Duration.ZERO);
+        this(vertx, System::nanoTime);
     }
 
     /**
-     * Creates a dialer for callers that connect repeatedly. It uses the event loops of the given
-     * Vert.x instance, without owning it.
-     *
-     * @param patience the total time allowed for a login that outlasts its caller's timeout and is
-     *     resumed by the next caller; applies only to the startup phase, because a TCP connect ends
-     *     with its caller's timeout
+     * @param nanos the monotonic clock by which unfinished logins age
      */
-    public PgDialer(Vertx vertx, Duration patience) {
+    PgDialer(Vertx vertx, LongSupplier nanos) {
         SaltedPasswords.installCache();
         this.vertx = vertx;
-        this.patience = patience;
-        this.unfinished = new UnfinishedLogins(vertx);
+        this.nanos = nanos;
+        this.slots = new LoginSlots(vertx, nanos);
         this.pings =
                 vertx.createNetClient(
                         new NetClientOptions()
@@ -142,77 +137,104 @@ public final class PgDialer implements NodeDialer {
 
     private Session connect(NodeAddress address, Login login, Duration timeout, boolean demanded)
             throws NodeException {
-        Wanted wanted = new Wanted(address, login, demanded);
-        Attempt attempt = unfinished.take(wanted).orElse(null);
-        Duration left = timeout;
-        if (attempt != null && patience.isZero()) {
-            left = awaitEnd(address, attempt, timeout);
-            attempt = null;
+        Request request =
+                new Request(address, login, demanded, resolve(address, timeout), password(login));
+        if (login.purpose() != null) {
+            return resumeOrBegin(request, timeout);
         }
-        if (attempt == null) {
-            attempt = begin(wanted, left, life(timeout));
-        }
-        boolean taken = false;
+        PendingLogin pending = begin(request, timeout);
         try {
-            PgConnection connection = await(address, attempt.answer(), left);
-            taken = true;
-            attempt.finish();
-            return new PgSession(address, connection);
+            return new PgSession(address, await(address, pending, timeout, timeout), Duration.ZERO);
         } catch (NodeException e) {
-            String flaw = attempt.tls().certificateProblem();
+            pending.close();
+            throw e;
+        }
+    }
+
+    /** Everything that a login depends on. A login is resumed only for an equal request. */
+    private record Request(
+            NodeAddress address,
+            Login login,
+            boolean demanded,
+            SocketAddress server,
+            String password) {
+
+        /** Returns the values that change while the address and the login stay the same. */
+        Object parameters() {
+            return List.of(demanded, server.hostAddress(), password);
+        }
+
+        @Override
+        public String toString() {
+            return login + " at " + address;
+        }
+    }
+
+    private Session resumeOrBegin(Request request, Duration timeout) throws NodeException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try (LoginSlots.Slot slot = slots.acquire(request.address(), request.login(), timeout)) {
+            PendingLogin earlier = slot.resume(request.parameters());
+            if (earlier != null) {
+                try {
+                    return finish(slot, request, earlier, deadline, timeout);
+                } catch (NodeException e) {
+                    // The end of an old socket says nothing about the node's present state.
+                    if (!earlier.result().isCompletedExceptionally() || e.sqlState() != null) {
+                        throw e;
+                    }
+                    slot.discard();
+                }
+            }
+            return finish(slot, request, begin(request, timeout), deadline, timeout);
+        }
+    }
+
+    private static Session finish(
+            LoginSlots.Slot slot,
+            Request request,
+            PendingLogin pending,
+            long deadline,
+            Duration timeout)
+            throws NodeException {
+        Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+        try {
+            PgConnection connection = await(request.address(), pending, left, timeout);
+            slot.recordEnd(pending);
+            return new PgSession(request.address(), connection, pending.duration());
+        } catch (NodeException e) {
+            slot.keep(pending, request.parameters());
+            throw e;
+        }
+    }
+
+    private PendingLogin begin(Request request, Duration timeout) throws NodeException {
+        NodeAddress address = request.address();
+        Encryption encryption = request.login().role().encryption();
+        // No impostor can answer at a loopback address.
+        boolean verified = encryption.verifies() || Hosts.loopback(address.host());
+        String server = request.login().role().user() + "@" + address.host() + ":" + address.port();
+        return PendingLogin.begin(
+                vertx,
+                options(request, timeout),
+                new ClientTls(encryption, request.demanded()),
+                verified ? null : new CleartextPasswordGuard(knownLogins, server),
+                nanos);
+    }
+
+    private static PgConnection await(
+            NodeAddress address, PendingLogin pending, Duration left, Duration timeout)
+            throws NodeException {
+        try {
+            return await(address, pending.result(), left, timeout);
+        } catch (NodeException e) {
+            String flaw = pending.tls().certificateProblem();
             if (flaw == null) {
                 throw e;
             }
             // Some server responded, so a bad certificate is no evidence that the node is dead.
             throw new NodeException(NodeException.Kind.REJECTED, null, address + " " + flaw, e);
-        } finally {
-            if (!taken) {
-                unfinished.park(attempt);
-            }
         }
     }
-
-    /** Waits for an earlier caller's login to end, and returns what is left of the timeout. */
-    private Duration awaitEnd(NodeAddress address, Attempt earlier, Duration timeout)
-            throws NodeException {
-        long began = System.nanoTime();
-        try {
-            await(address, earlier.over(), timeout);
-        } catch (NodeException e) {
-            unfinished.park(earlier);
-            throw e;
-        }
-        unfinished.discard(earlier);
-        return timeout.minusNanos(Math.min(timeout.toNanos(), System.nanoTime() - began));
-    }
-
-    /**
-     * Returns how long a login is kept. Without patience, it outlives its caller only if the event
-     * loop was behind for more than a quarter of the timeout.
-     */
-    private Duration life(Duration timeout) {
-        return timeout.compareTo(patience) < 0 ? patience : timeout.minus(timeout.dividedBy(4));
-    }
-
-    private Attempt begin(Wanted wanted, Duration timeout, Duration life) throws NodeException {
-        NodeAddress address = wanted.address();
-        Login login = wanted.login();
-        ClientTls tls = new ClientTls(login.role().encryption(), wanted.demanded());
-        PgConnectOptions options = options(address, login, timeout);
-        tls.set(options);
-        // No impostor can answer at a loopback address.
-        boolean known = login.role().encryption().verifies() || Hosts.loopback(address.host());
-        return unfinished.begin(
-                wanted,
-                tls,
-                known
-                        ? PgConnection.connect(vertx, options)
-                        : UnverifiedServers.connect(vertx, options, knownLogins),
-                life);
-    }
-
-    /** The key that identifies a login, so that a later caller can resume an unfinished one. */
-    private record Wanted(NodeAddress address, Login login, boolean demanded) {}
 
     /**
      * Requests GSSAPI encryption, and disconnects when the response arrives. A new backend responds
@@ -237,7 +259,7 @@ public final class PgDialer implements NodeDialer {
                                     .onFailure(answer::completeExceptionally);
                         });
         try {
-            byte said = await(address, answer, timeout);
+            byte said = await(address, answer, timeout, timeout);
             if (said != 'G' && said != 'N') {
                 throw new NodeException(
                         NodeException.Kind.REJECTED,
@@ -256,24 +278,25 @@ public final class PgDialer implements NodeDialer {
     private static SocketAddress resolve(NodeAddress address, Duration timeout)
             throws NodeException {
         InetAddress host =
-                await(address, HostResolver.shared().resolve(address.host()), timeout).getFirst();
+                await(address, HostResolver.shared().resolve(address.host()), timeout, timeout)
+                        .getFirst();
         return ServerAddress.isIpLiteral(address.host())
                 ? SocketAddress.inetSocketAddress(address.port(), address.host())
                 : SocketAddress.inetSocketAddress(new InetSocketAddress(host, address.port()));
     }
 
-    private static <T> T await(NodeAddress address, CompletableFuture<T> answer, Duration timeout)
+    /**
+     * @param left the part of the caller's timeout that remains
+     */
+    private static <T> T await(
+            NodeAddress address, CompletableFuture<T> answer, Duration left, Duration timeout)
             throws NodeException {
         try {
-            return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return answer.get(left.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw Failures.ofConnect(address, e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException e) {
-            throw new NodeException(
-                    NodeException.Kind.SILENT,
-                    null,
-                    address + " did not answer within " + timeout.toMillis() + " ms",
-                    e);
+            throw Failures.ofTimeout(address, timeout);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NodeException(
@@ -281,8 +304,9 @@ public final class PgDialer implements NodeDialer {
         }
     }
 
-    private static PgConnectOptions options(NodeAddress address, Login login, Duration timeout)
-            throws NodeException {
+    private static PgConnectOptions options(Request request, Duration timeout) {
+        NodeAddress address = request.address();
+        Login login = request.login();
         // Send only parameters that PgBouncer's console also accepts: it rejects extra_float_digits
         // (08P01).
         Map<String, String> properties = new HashMap<>();
@@ -301,15 +325,15 @@ public final class PgDialer implements NodeDialer {
             properties.put("tcp_keepalives_count", "3");
             properties.put("tcp_user_timeout", "3s");
         }
-        return new ResolvedOptions(resolve(address, timeout))
+        return new ResolvedOptions(request.server())
                 .setHost(address.host())
                 .setPort(address.port())
                 .setUser(login.role().user())
-                .setPassword(password(login))
+                .setPassword(request.password())
                 .setDatabase(login.database())
                 .setProperties(properties)
                 .setPipeliningLimit(PgSession.SENT_TOGETHER)
-                .setConnectTimeout((int) Math.max(1, timeout.toMillis()))
+                .setConnectTimeout((int) Math.clamp(timeout.toMillis(), 1L, LONGEST_CONNECT_MILLIS))
                 .setTcpKeepAlive(true)
                 .setTcpNoDelay(true);
     }

@@ -40,13 +40,23 @@ final class PgSession implements Session {
 
     private static final Duration CLOSE_BOUND = Duration.ofMillis(200);
 
+    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
+
     private final NodeAddress address;
     private final PgConnection connection;
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
     private final ReentrantLock oneAtATime = new ReentrantLock();
     private final AnswerLimit limit = new AnswerLimit();
 
-    PgSession(NodeAddress address, PgConnection connection) {
+    /** The {@link System#nanoTime} before which no statement times out. */
+    private final long warmAt;
+
+    /**
+     * @param login how long a resumable login took. A new backend's first statements load its
+     *     caches, so together they get twice that time; a timeout would waste the login.
+     */
+    PgSession(NodeAddress address, PgConnection connection, Duration login) {
+        this.warmAt = System.nanoTime() + Math.min(2 * login.toNanos(), LONGEST_WARM_UP.toNanos());
         this.address = address;
         this.connection = connection;
         connection.closeHandler(v -> closed.complete(null));
@@ -85,7 +95,8 @@ final class PgSession implements Session {
     private RowSet<Row> await(CompletableFuture<RowSet<Row>> answer, Duration timeout)
             throws NodeException {
         try {
-            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            long nanos = Math.max(timeout.toNanos(), warmAt - System.nanoTime());
+            return answer.get(nanos, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             if (limit.exceeded()) {
                 throw new NodeException(
@@ -197,7 +208,7 @@ final class PgSession implements Session {
      * which may hang. This bypasses the Netty pipeline but still fires its events, so waiting
      * callers are notified.
      */
-    static void closeForcibly(PgConnection connection) {
+    private static void closeForcibly(PgConnection connection) {
         Channel channel = socket(connection).channelHandlerContext().channel();
         if (channel.eventLoop().inEventLoop()) {
             channel.unsafe().close(channel.unsafe().voidPromise());
@@ -212,11 +223,7 @@ final class PgSession implements Session {
         }
     }
 
-    static boolean isConnected(PgConnection connection) {
-        return socket(connection).channelHandlerContext().channel().isActive();
-    }
-
-    /** Returns the connection's socket. This is the only method here that uses Vert.x internals. */
+    /** Returns the connection's socket, by way of Vert.x internals. */
     private static NetSocketInternal socket(PgConnection connection) {
         return ((SocketConnectionBase) ((SqlConnectionInternal) connection).unwrap()).socket();
     }

@@ -2,7 +2,6 @@ package io.pgbaton.connect.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Role;
@@ -11,7 +10,6 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
@@ -20,10 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,75 +78,6 @@ class PgDialerTest {
                 .hasMessage(
                         "no password for pgbaton: %s: does not exist; put the password in this file, with mode 0600",
                         file);
-    }
-
-    /**
-     * If each probe of a slow server started another login, no connections would be left for
-     * clients.
-     */
-    @Test
-    void shouldReuseALoginThatIsStillInProgress() throws IOException {
-        // Given
-        Path file = Files.writeString(folder.resolve("monitor"), "secret\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        AtomicInteger logins = new AtomicInteger();
-        NetServer slow =
-                vertx.createNetServer()
-                        .connectHandler(socket -> logins.incrementAndGet())
-                        .listen(0, "127.0.0.1")
-                        .toCompletionStage()
-                        .toCompletableFuture()
-                        .join();
-        NodeAddress address = new NodeAddress("pg1", "127.0.0.1", slow.actualPort());
-        PgDialer patient = new PgDialer(vertx, Duration.ofMinutes(5));
-
-        // When
-        List<NodeException> told =
-                Stream.generate(() -> dial(patient, address, file)).limit(5).toList();
-
-        // Then
-        assertThat(told).extracting(NodeException::kind).containsOnly(NodeException.Kind.SILENT);
-        await().untilAsserted(() -> assertThat(logins).hasValue(1));
-    }
-
-    /**
-     * Each further login would add a TLS handshake to the work that the event loop is behind with.
-     */
-    @Test
-    void shouldBeginNoFurtherLoginWhileItsOwnEventLoopIsBehind() throws Exception {
-        // Given
-        Path file = Files.writeString(folder.resolve("control"), "secret\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        AtomicInteger logins = new AtomicInteger();
-        NetServer server =
-                listening(
-                        socket -> {
-                            logins.incrementAndGet();
-                            socket.handler(request -> answer(socket, request));
-                        });
-        NodeAddress address = new NodeAddress("pg1", "127.0.0.1", server.actualPort());
-        Login login = new Login(new Role("pgbaton", file), "postgres", "a test", false);
-        Vertx starved = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
-        try {
-            PgDialer dialer = new PgDialer(starved);
-            starved.runOnContext(_ -> caughtUp.join());
-
-            // When
-            List<NodeException> told =
-                    Stream.generate(() -> dial(dialer, address, file)).limit(4).toList();
-            caughtUp.complete(true);
-            dialer.connect(address, login, Duration.ofMinutes(5)).close();
-
-            // Then: the last caller got a login of its own
-            assertThat(told)
-                    .extracting(NodeException::kind)
-                    .containsOnly(NodeException.Kind.SILENT);
-            await().untilAsserted(() -> assertThat(logins).hasValue(2));
-        } finally {
-            caughtUp.complete(true);
-            starved.close();
-        }
     }
 
     /** Without a limit, the rows of an endless result would use up all memory. */

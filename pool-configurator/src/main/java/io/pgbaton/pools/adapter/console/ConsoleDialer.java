@@ -17,7 +17,7 @@ record ConsoleDialer(NodeDialer nodes, NodeAddress address, Login login) {
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
     Session dial() throws NodeException {
-        return nodes.connect(address, login, CONNECT);
+        return nodes.connect(address, login.resumable("console"), CONNECT);
     }
 
     /**
