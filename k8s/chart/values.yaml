@@ -51,6 +51,7 @@ gateway:
     limits: { memory: 768Mi }
 
 operator:
+  env: {}
   resources:
     requests: { cpu: 50m, memory: 192Mi }
     limits: { memory: 512Mi }

@@ -41,6 +41,9 @@ spec:
             {{- with .Values.images.pullSecrets }}
             - { name: PGBATON_IMAGE_PULL_SECRETS, value: {{ join "," . | quote }} }
             {{- end }}
+            {{- range $name, $value := .Values.operator.env }}
+            - { name: {{ $name }}, value: {{ quote $value }} }
+            {{- end }}
           ports:
             - { name: http, containerPort: 8085 }
           {{- include "pgbaton.probes" "HTTP" | nindent 10 }}

@@ -6,12 +6,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
-import org.eclipse.microprofile.health.Liveness;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Provides the health-monitor's health endpoints. The monitor remains live and ready while a node,
- * etcd or Kafka is down.
+ * Provides the health-monitor's health endpoints. The monitor remains ready while a node, etcd or
+ * Kafka is down.
  */
 @ApplicationScoped
 class HealthChecks {
@@ -20,12 +19,6 @@ class HealthChecks {
 
     HealthChecks(MonitorService monitor) {
         this.monitor = monitor;
-    }
-
-    @Produces
-    @Liveness
-    HealthCheck alive() {
-        return () -> HealthCheckResponse.up("health-monitor");
     }
 
     /**

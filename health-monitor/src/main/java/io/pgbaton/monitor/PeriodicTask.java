@@ -1,5 +1,6 @@
 package io.pgbaton.monitor;
 
+import io.pgbaton.cluster.time.MainLoops;
 import io.pgbaton.monitor.domain.Clock;
 import java.util.concurrent.locks.LockSupport;
 import org.jboss.logging.Logger;
@@ -33,7 +34,8 @@ final class PeriodicTask implements AutoCloseable {
     PeriodicTask(String name, Clock clock, Step step) {
         this.clock = clock;
         this.step = step;
-        this.thread = Thread.ofVirtual().name(name).unstarted(this::loop);
+        this.thread =
+                Thread.ofVirtual().name(name).unstarted(() -> MainLoops.shared().watch(this::loop));
     }
 
     void start() {
@@ -53,8 +55,9 @@ final class PeriodicTask implements AutoCloseable {
         thread.interrupt();
     }
 
-    private void loop() {
+    private void loop(Runnable advance) {
         while (open) {
+            advance.run();
             woken = false;
             long due = once();
             long left = due - clock.nanos();

@@ -233,7 +233,8 @@ class ArchitectureTest {
                             "io.pgbaton.pools.reconcile..",
                             "io.pgbaton.monitor.adapter..")
                     .and()
-                    .resideOutsideOfPackage("io.pgbaton.connect.postgres..")
+                    .resideOutsideOfPackages(
+                            "io.pgbaton.connect.postgres..", "io.pgbaton.connect.kubernetes..")
                     .and()
                     .haveNameNotMatching(
                             "io\\.pgbaton\\.cli\\..*(LiveServices|NodeQueries)(\\$.*)?")

@@ -3,6 +3,7 @@ package io.pgbaton.operator;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
+import io.pgbaton.cluster.time.MainLoops;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.etcd.EtcdStore;
 import io.pgbaton.operations.status.MonitorClient;
@@ -81,7 +82,11 @@ public class OperatorService {
     }
 
     void start(@Observes StartupEvent event) {
-        thread = Thread.ofVirtual().name("control-plane").start(this::run);
+        MainLoops.shared().startWatchdog();
+        thread =
+                Thread.ofVirtual()
+                        .name("control-plane")
+                        .start(() -> MainLoops.shared().watch(this::run));
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -99,10 +104,11 @@ public class OperatorService {
         return Objects.requireNonNull(plane);
     }
 
-    private void run() {
+    private void run(Runnable advance) {
         String lastFailure = "";
         long due = System.nanoTime();
         while (!Thread.currentThread().isInterrupted()) {
+            advance.run();
             try {
                 if (!authority.isSettled() || System.nanoTime() - due >= 0) {
                     maintain();

@@ -13,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class DeciderElection implements AutoCloseable {
 
     private final LeaderElection election;
+    private final String cluster;
     private @Nullable Term term;
 
     /** Joins the election. */
     public DeciderElection(DeciderContext decider, String instance, String address) {
+        this.cluster = decider.cluster();
         this.election =
                 new LeaderElection(
                         decider.store(),
@@ -42,7 +44,7 @@ public final class DeciderElection implements AutoCloseable {
     private synchronized void begin(Term next) {
         end();
         term = next;
-        Thread.ofVirtual().name("decider").start(next);
+        Thread.ofVirtual().name("decider " + cluster).start(next);
     }
 
     private synchronized void end() {

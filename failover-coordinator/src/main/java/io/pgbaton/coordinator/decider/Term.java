@@ -8,6 +8,7 @@ import io.pgbaton.cluster.store.ClusterView;
 import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.MainLoops;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.connect.retry.Backoff;
@@ -64,6 +65,7 @@ final class Term implements Runnable {
     private final Migrations migrations;
     private final Backoff adoptions = new Backoff(RETRY, Duration.ofSeconds(3));
     private volatile boolean ended;
+    private volatile Runnable progress = () -> {};
 
     private @Nullable Engine engine;
     private boolean introduced;
@@ -77,7 +79,13 @@ final class Term implements Runnable {
         this.identities = new IdentityWatch(given, fence, System::nanoTime);
         this.decider = given.withDialer(identities.dialer());
         this.lease = lease;
-        this.guard = new LeaseGuard(lease, decider.timing().margin());
+        StepGuard leaseGuard = new LeaseGuard(lease, decider.timing().margin());
+        // A round can last as long as a recovery, so each of its steps counts as progress.
+        this.guard =
+                step -> {
+                    progress.run();
+                    leaseGuard.check(step);
+                };
         this.warm = new WarmDialer(decider.dialer(), System::nanoTime);
         this.alerts =
                 new AlertBoard(
@@ -99,11 +107,15 @@ final class Term implements Runnable {
 
     @Override
     public void run() {
+        MainLoops.shared().watch(this::runTerm);
+    }
+
+    private void runTerm(Runnable advance) {
         LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), book.token());
         NodePods pods = decider.pods();
         PodLabeler doors = pods == null ? null : new PodLabeler(decider, pods, alerts);
         try {
-            serve();
+            serve(advance);
         } finally {
             if (doors != null) {
                 doors.close();
@@ -122,10 +134,12 @@ final class Term implements Runnable {
         }
     }
 
-    private void serve() {
+    private void serve(Runnable advance) {
+        progress = advance;
         boolean loaded = false;
         long news = 0;
         while (!ended && lease.remaining().isPositive()) {
+            advance.run();
             try {
                 if (!loaded) {
                     book.load();

@@ -106,6 +106,7 @@ public record PgbatonService(
                                 "java",
                                 "-Xmx128m",
                                 "-Xmn40m",
+                                "-XX:+ExitOnOutOfMemoryError",
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "-XX:ReservedCodeCacheSize=240m",

@@ -2,6 +2,7 @@ package io.pgbaton.pools.reconcile;
 
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.time.MainLoops;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.pools.domain.PauseReason;
 import io.pgbaton.pools.domain.PoolDeclaration;
@@ -92,7 +93,10 @@ public final class PoolWorker implements AutoCloseable {
         this.last = new LastCheck(ports.clock());
         this.reconciler =
                 PoolReconciler.of(identity, ports, reporter, last, this::notifyWhenDrained);
-        this.thread = Thread.ofVirtual().name("pool " + identity).unstarted(this::run);
+        this.thread =
+                Thread.ofVirtual()
+                        .name("pool " + identity)
+                        .unstarted(() -> MainLoops.shared().watch(this::run));
     }
 
     public void start() {
@@ -176,9 +180,10 @@ public final class PoolWorker implements AutoCloseable {
         reconciler.close();
     }
 
-    private void run() {
+    private void run(Runnable advance) {
         Duration pause = Duration.ZERO;
         while (!closed) {
+            advance.run();
             try {
                 if (wake.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
                     wake.drainPermits();

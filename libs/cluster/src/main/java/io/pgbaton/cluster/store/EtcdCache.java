@@ -3,6 +3,7 @@ package io.pgbaton.cluster.store;
 import io.pgbaton.cluster.store.Store.KeyChange;
 import io.pgbaton.cluster.store.Store.RawEntry;
 import io.pgbaton.cluster.store.Store.Snapshot;
+import io.pgbaton.cluster.time.MainLoops;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -101,7 +102,10 @@ public final class EtcdCache implements AutoCloseable {
      */
     public synchronized void startSyncing(Duration every) {
         if (!closed) {
-            thread = Thread.ofVirtual().name("replica " + prefix).start(() -> run(every));
+            thread =
+                    Thread.ofVirtual()
+                            .name("replica " + prefix)
+                            .start(() -> MainLoops.shared().watch(advance -> run(every, advance)));
         }
     }
 
@@ -203,9 +207,10 @@ public final class EtcdCache implements AutoCloseable {
         closeWatch();
     }
 
-    private void run(Duration every) {
+    private void run(Duration every, Runnable advance) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
+                advance.run();
                 await(read() ? every : RETRY);
             }
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package io.pgbaton.cluster.store;
 
+import io.pgbaton.cluster.time.MainLoops;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,7 +112,10 @@ public final class LeaderElection implements AutoCloseable {
         this.ttl = ttl;
         this.slowTimer = slowTimer;
         this.listener = listener;
-        this.thread = Thread.ofVirtual().name("election " + key.path()).unstarted(this::run);
+        this.thread =
+                Thread.ofVirtual()
+                        .name("election " + key.path())
+                        .unstarted(() -> MainLoops.shared().watch(this::run));
     }
 
     /** Joins the election in the background, and returns immediately. */
@@ -137,8 +141,9 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private void run() {
+    private void run(Runnable advance) {
         while (!closed) {
+            advance.run();
             try {
                 takePart();
             } catch (StoreUnavailable e) {
