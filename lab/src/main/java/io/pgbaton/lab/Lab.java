@@ -22,6 +22,7 @@ import io.pgbaton.lab.server.ClientAccess;
 import io.pgbaton.lab.server.CommandJvm;
 import io.pgbaton.lab.server.DataChecksums;
 import io.pgbaton.lab.server.DnsServer;
+import io.pgbaton.lab.server.EqualPriorities;
 import io.pgbaton.lab.server.LabNames;
 import io.pgbaton.lab.server.PgBouncerServer;
 import io.pgbaton.lab.server.PgpoolServer;
@@ -103,6 +104,9 @@ public final class Lab implements AutoCloseable {
         Lab lab = new Lab(plan, run, ownNetwork, progress);
         if (plan.has(LabPlan.Extra.BUSY)) {
             new BusyProfile(run).enable(lab.checkout(), plan.postgres());
+        }
+        if (plan.has(LabPlan.Extra.BUSY) || plan.has(LabPlan.Extra.EQUAL_PRIORITIES)) {
+            new EqualPriorities(run).enable();
         }
         lab.names().createPoolHosts();
         if (plan.has(LabPlan.Extra.NAMES)) {

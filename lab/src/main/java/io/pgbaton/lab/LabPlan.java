@@ -50,6 +50,8 @@ public record LabPlan(
         BUSY,
         /** The load of a {@link #BUSY} lab includes transactions of several seconds. */
         LONG_TRANSACTIONS,
+        /** All servers have the normal scheduling priority, as they do with {@link #BUSY}. */
+        EQUAL_PRIORITIES,
         /** Patroni manages the nodes. */
         PATRONI,
         /** pgpool-II runs in front of the nodes. */

@@ -7,8 +7,8 @@ import io.pgbaton.lab.host.Launch;
 import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.host.ServerProcess;
-import io.pgbaton.lab.server.BusyProfile;
 import io.pgbaton.lab.server.Endpoints;
+import io.pgbaton.lab.server.EqualPriorities;
 import io.pgbaton.lab.server.PostgresServer;
 import io.pgbaton.lab.server.S3Server;
 import io.pgbaton.lab.server.Server;
@@ -200,9 +200,9 @@ final class LabStart {
 
     private void launch(Server server) {
         Path log = run.log(server.name());
-        BusyProfile busy = new BusyProfile(run);
+        EqualPriorities equal = new EqualPriorities(run);
         Launch usual = server.launch();
-        Launch launch = usual.with(busy.priority(usual.priority()));
+        Launch launch = usual.with(equal.priority(usual.priority()));
         Process process =
                 spawn(
                         server.name(),
@@ -225,7 +225,7 @@ final class LabStart {
                 });
         processes
                 .pid(server.name(), server.host())
-                .filter(_ -> !busy.enabled())
+                .filter(_ -> !equal.enabled())
                 .ifPresent(pid -> unranked.put(pid, launch.priority()));
     }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,7 +41,10 @@ final class RestCommand implements Callable<Integer> {
     @Option(
             names = "--clusters",
             paramLabel = "N",
-            description = "Number of clusters; all but the first have small nodes (default: 1).")
+            description = {
+                "Number of clusters (default: 1). All but the first have small nodes.",
+                "From 4, the cost of a further cluster is measured between N/2 and N."
+            })
     private String clusters = "1";
 
     @Mixin private final JsonFile json = new JsonFile();
@@ -58,21 +62,13 @@ final class RestCommand implements Callable<Integer> {
             String services = BenchSetup.services(lab);
             Screen.show("services: " + services);
             List<RestResult> results = new ArrayList<>();
-            results.add(measure(lab, List.of()));
-            Duration slowest = null;
-            if (wanted > 1) {
-                List<SmallCluster> further = startFurther(lab, wanted);
+            List<SmallCluster> further = new ArrayList<>();
+            for (int size : sizes(wanted)) {
+                grow(lab, further, size);
                 results.add(measure(lab, further));
-                Screen.say("resource usage of each additional cluster:");
-                RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
-                Health.await(lab);
-                slowest = FleetFailover.slowest(lab, further);
-                Screen.say(
-                        "all %d primaries were killed at once: the slowest failover took %d ms"
-                                .formatted(wanted, slowest.toMillis()));
             }
-            Duration ofFleet = slowest;
-            json.write(() -> RestJson.write(lab.plan(), services, results, ofFleet));
+            FleetFailover.Result fleet = wanted > 1 ? failAll(lab, further, results) : null;
+            json.write(() -> RestJson.write(lab.plan(), services, results, fleet));
             boolean good = results.stream().allMatch(RestResult::good);
             if (!good) {
                 Screen.say(
@@ -83,9 +79,33 @@ final class RestCommand implements Callable<Integer> {
         }
     }
 
+    /**
+     * Returns the numbers of clusters to measure. The first few clusters also give idle
+     * coordinators work, which would overstate the cost of each further one.
+     */
+    static List<Integer> sizes(int wanted) {
+        return IntStream.of(1, Math.max(1, wanted / 2), wanted).distinct().boxed().toList();
+    }
+
+    private static FleetFailover.Result failAll(
+            Lab lab, List<SmallCluster> further, List<RestResult> results) {
+        Screen.say("resource usage of each additional cluster:");
+        RestTable.of(RestResult.eachFurther(results)).forEach(Screen::show);
+        Health.await(lab);
+        Duration slowest = FleetFailover.slowest(lab, further);
+        Screen.say(
+                "all %d primaries were killed at once: the slowest failover took %d ms"
+                        .formatted(1 + further.size(), slowest.toMillis()));
+        IdleUsage afterwards = new RestMeasurement(lab, further).takeAsItIs();
+        Screen.say("resource usage afterwards, while the old primaries are still down");
+        RestTable.of(afterwards.costs()).forEach(Screen::show);
+        return new FleetFailover.Result(slowest, afterwards);
+    }
+
     private static void makeRealistic(LabBuilder lab) {
         lab.with(LabPlan.Extra.TLS)
                 .with(LabPlan.Extra.TLS_TO_NODES)
+                .with(LabPlan.Extra.EQUAL_PRIORITIES)
                 .names()
                 .jvmOption(ServiceKind.FAILOVER_COORDINATOR, "-Dpgbaton.fleet.most=" + 2 * MOST);
     }
@@ -121,13 +141,10 @@ final class RestCommand implements Callable<Integer> {
         return new RestResult(rest, failover);
     }
 
-    private static List<SmallCluster> startFurther(Lab lab, int wanted) {
+    /** Starts further clusters until the lab has this many in all. */
+    private static void grow(Lab lab, List<SmallCluster> further, int size) {
         long begin = System.nanoTime();
-        Screen.say(
-                "starting %d clusters of three small nodes and a PgBouncer each"
-                        .formatted(wanted - 1));
-        List<SmallCluster> further = new ArrayList<>();
-        for (int number = 2; number <= wanted; number++) {
+        for (int number = 2 + further.size(); number <= size; number++) {
             SmallCluster cluster = SmallCluster.of(number, lab.run());
             cluster.start(lab);
             further.add(cluster);
@@ -135,6 +152,5 @@ final class RestCommand implements Callable<Integer> {
                     "%-14s adopted after %.0f s"
                             .formatted(cluster.name(), (System.nanoTime() - begin) / 1e9));
         }
-        return further;
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.rest.Cost;
-import java.time.Duration;
+import io.pgbaton.lab.rest.FleetFailover;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +17,13 @@ final class RestJson {
     private RestJson() {}
 
     /**
-     * @param slowest the slowest failover after all primaries were killed; null with one cluster
+     * @param fleet the result of killing all primaries; null with one cluster
      */
     static String write(
-            LabPlan plan, String services, List<RestResult> results, @Nullable Duration slowest) {
+            LabPlan plan,
+            String services,
+            List<RestResult> results,
+            FleetFailover.@Nullable Result fleet) {
         ObjectNode root = BenchJson.root(plan, BenchFailure.KILLED, services);
         ArrayNode runs = root.putArray("runs");
         for (RestResult result : results) {
@@ -33,8 +36,9 @@ final class RestJson {
         if (results.size() > 1) {
             costs(root.putObject("eachFurtherCluster"), RestResult.eachFurther(results));
         }
-        if (slowest != null) {
-            root.put("slowestFleetFailoverMillis", slowest.toMillis());
+        if (fleet != null) {
+            root.put("slowestFleetFailoverMillis", fleet.slowest().toMillis());
+            costs(root.putObject("afterFleetFailover"), fleet.afterwards().costs());
         }
         return BenchJson.text(root);
     }

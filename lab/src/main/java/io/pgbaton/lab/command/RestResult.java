@@ -19,10 +19,10 @@ record RestResult(IdleUsage rest, DrillOutcome failover) {
     }
 
     /**
-     * Returns the resource usage of each additional cluster, from the difference between the first
-     * and last results.
+     * Returns the resource usage of each additional cluster, from the difference between the last
+     * two results.
      */
     static List<Cost> eachFurther(List<RestResult> results) {
-        return results.getLast().rest().eachFurther(results.getFirst().rest());
+        return results.getLast().rest().eachFurther(results.get(results.size() - 2).rest());
     }
 }

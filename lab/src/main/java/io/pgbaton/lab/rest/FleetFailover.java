@@ -25,6 +25,12 @@ public final class FleetFailover {
     private FleetFailover() {}
 
     /**
+     * @param slowest the duration of the slowest failover
+     * @param afterwards the resource usage while the old primaries are still down
+     */
+    public record Result(Duration slowest, IdleUsage afterwards) {}
+
+    /**
      * Returns the time from the first kill until the last new primary was sealed.
      *
      * @param further the clusters in addition to the lab's main one

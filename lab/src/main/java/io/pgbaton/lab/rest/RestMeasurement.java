@@ -57,6 +57,11 @@ public final class RestMeasurement {
     /** Waits until the lab is idle, and then measures for a minute. */
     public IdleUsage take() {
         awaitRest();
+        return takeAsItIs();
+    }
+
+    /** Measures for a minute, without waiting until all standbys are back. */
+    public IdleUsage takeAsItIs() {
         pass(SETTLING);
         lab.settle(CALM);
         List<Part> services = services();

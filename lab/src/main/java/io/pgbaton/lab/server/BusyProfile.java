@@ -1,7 +1,6 @@
 package io.pgbaton.lab.server;
 
 import io.pgbaton.lab.host.LabFailure;
-import io.pgbaton.lab.host.Priority;
 import io.pgbaton.lab.host.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,11 +45,6 @@ public record BusyProfile(RunFolder run) {
     /** Returns whether the run uses the profile. */
     public boolean enabled() {
         return Files.exists(file());
-    }
-
-    /** Returns the priority of a server that has the given one in other labs. */
-    public Priority priority(Priority otherwise) {
-        return enabled() ? Priority.USUAL : otherwise;
     }
 
     /** Returns the lines to append to a node's postgresql.conf; none without the profile. */

@@ -114,7 +114,7 @@ public record RestartScript(
                         .formatted(
                                 ServerProcess.SUPERVISE.replace("'", "'\\''"),
                                 String.join(" ", processes.places("$node", "$host")),
-                                new BusyProfile(run)
+                                new EqualPriorities(run)
                                         .priority(Priority.DATABASE)
                                         .script()
                                         .replace("'", "'\\''"));

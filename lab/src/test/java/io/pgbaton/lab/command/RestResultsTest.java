@@ -9,6 +9,7 @@ import io.pgbaton.lab.drill.DrillOutcome;
 import io.pgbaton.lab.drill.Figures;
 import io.pgbaton.lab.load.LoadReport;
 import io.pgbaton.lab.rest.Cost;
+import io.pgbaton.lab.rest.FleetFailover;
 import io.pgbaton.lab.rest.IdleUsage;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +44,11 @@ class RestResultsTest {
                 new ObjectMapper()
                         .readTree(
                                 RestJson.write(
-                                        PLAN, "jvm", List.of(ONE, ELEVEN), Duration.ofSeconds(2)));
+                                        PLAN,
+                                        "jvm",
+                                        List.of(ONE, ELEVEN),
+                                        new FleetFailover.Result(
+                                                Duration.ofSeconds(2), ELEVEN.rest())));
 
         // Then
         assertThat(json.path("machine").path("nodes").asInt()).isEqualTo(3);
@@ -54,6 +59,14 @@ class RestResultsTest {
         JsonNode each = json.path("eachFurtherCluster").path("etcd");
         assertThat(each.path("corePercent").asDouble()).isEqualTo(0.25);
         assertThat(each.path("pssMiB").asDouble()).isEqualTo(2);
+        assertThat(json.at("/afterFleetFailover/etcd/corePercent").asDouble()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldMeasureTheFirstClusterHalfOfThemAndAll() {
+        assertThat(RestCommand.sizes(1)).containsExactly(1);
+        assertThat(RestCommand.sizes(3)).containsExactly(1, 3);
+        assertThat(RestCommand.sizes(8)).containsExactly(1, 4, 8);
     }
 
     @Test
