@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.pgbaton.lab.host.Commands;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -94,7 +99,7 @@ abstract class OperatorBackupTest {
 
     @Test
     @Order(2)
-    void shouldCreateACopyInAnotherNamespaceUpToATransaction() {
+    void shouldGetADroppedTableBackFromACopyInAnotherNamespace() throws IOException {
         // Given
         ORDERS.psql(
                 ORDERS.primary(),
@@ -102,7 +107,7 @@ abstract class OperatorBackupTest {
                 "create subscription feed connection 'host=/nowhere' publication feed with (connect = false, synchronous_commit = on)");
         ORDERS.psql(ORDERS.primary(), "postgres", "alter subscription feed enable");
         writeAroundARecoveryTarget();
-        String xid = ORDERS.sql("select xmin from steps where step = 'after'").getFirst();
+        String lsn = findLastDrop();
         COPY.create(
                 "database: orders",
                 BACKUP,
@@ -112,7 +117,7 @@ abstract class OperatorBackupTest {
         awaitRefusal(COPY, "the earliest possible recovery target is");
 
         // When
-        COPY.edit("restore: { time: null, beforeXid: " + xid + " }");
+        COPY.edit("restore: { time: null, lsn: " + lsn + " }");
         COPY.awaitRecovered();
 
         // Then
@@ -125,6 +130,17 @@ abstract class OperatorBackupTest {
                                 "postgres",
                                 "select subenabled, subslotname from pg_subscription"))
                 .containsExactly("f|");
+        Commands.run(
+                "bash",
+                "-o",
+                "pipefail",
+                "-c",
+                "%s exec copy-0 -c postgres -- pg_dump -t lost orders | %s exec -i %s -c postgres -- psql orders"
+                        .formatted(
+                                String.join(" ", COPY.kubectl().command()),
+                                String.join(" ", SHOP.command()),
+                                ORDERS.primary()));
+        assertThat(ORDERS.sql("table lost")).containsExactly("found");
         COPY.sql("insert into steps values ('copy')");
         assertThat(ORDERS.sql("table steps")).containsExactly("before", "after");
         assertThatThrownBy(
@@ -138,6 +154,20 @@ abstract class OperatorBackupTest {
                                         "--confirm",
                                         ORDERS.id()))
                 .hasMessageContaining("is a BatonCluster, which cannot be restored in place");
+    }
+
+    /** Runs the manual's search for dropped tables, and returns the LSN in its last line. */
+    private static String findLastDrop() throws IOException {
+        Matcher search =
+                Pattern.compile("(?s)for segment in .*?rels: '")
+                        .matcher(Files.readString(Path.of("../docs/operate/backups.md")));
+        assertThat(search.find()).isTrue();
+        String script = "cd /var/lib/postgresql/data/pg_wal\n" + search.group();
+        return SHOP.run("exec", ORDERS.primary(), "--container=postgres", "--", "sh", "-c", script)
+                .lines()
+                .toList()
+                .getLast()
+                .replaceFirst(".* lsn: (\\S+), prev .*", "$1");
     }
 
     private static void storeKey(ResourceCluster cluster, String key) {
@@ -165,11 +195,28 @@ abstract class OperatorBackupTest {
         // Then
         COPY.awaitCondition("BackedUp", "True");
         assertThat(COPY.sql("table steps")).containsExactly("before", "copy");
-        lose(COPY);
     }
 
     @Test
     @Order(4)
+    void shouldReportAChangedEncryptionKey() {
+        // When
+        storeKey(COPY, "another-encryption-key");
+        COPY.edit("backup: { incremental: '* * * * *' }");
+
+        // Then
+        ResourceCluster.await(
+                "the wrong key to be reported",
+                () ->
+                        COPY.condition("BackedUp")
+                                .contains("the encryption key is wrong or missing"));
+        assertThat(COPY.condition("BackedUp")).startsWith("False");
+        assertThat(COPY.sql("table steps")).containsExactly("before", "copy");
+        lose(COPY);
+    }
+
+    @Test
+    @Order(5)
     void shouldNeverInitializeAClusterThatHasBackups() {
         // Given: orders has lost its volumes
         TestBucket.describeTo(ORDERS, "revoked");
@@ -186,7 +233,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void shouldStopAPodThatIsWaitingForData() {
         // Given
         String pod = "orders-1";
@@ -205,7 +252,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void shouldRecoverALostClusterFromItsOwnBackups() {
         // When
         ORDERS.edit("restore: { cluster: orders, optional: true }");
@@ -217,7 +264,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     @Timeout(value = 20, unit = TimeUnit.MINUTES) // A rolling restart and a second cluster.
     void shouldBackUpAndRestoreWithWalG() {
         // Given
@@ -253,7 +300,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void shouldStopArchivingWhenTheSectionIsRemoved() {
         // When
         ORDERS.edit("restore: null, backup: null");
@@ -266,7 +313,7 @@ abstract class OperatorBackupTest {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void shouldInitializeAClusterWhoseOptionalRestoreFindsNothing() {
         // Given
         lose(ORDERS);
@@ -288,14 +335,17 @@ abstract class OperatorBackupTest {
     }
 
     /**
-     * Commits one row before and one after the returned time, and waits until both are archived.
+     * Commits one row before the returned time. After it, drops a table and commits another row.
+     * Waits until all of that is archived.
      */
     private static String writeAroundARecoveryTarget() {
+        ORDERS.sql("create table if not exists lost as select 'found' as value");
         ORDERS.sql("create table steps as select 'before' as step");
         String time =
                 ORDERS.sql(
                                 "set local timezone = 'Asia/Kolkata'; select to_json(clock_timestamp()) #>> '{}'")
                         .getFirst();
+        ORDERS.sql("drop table lost");
         ORDERS.sql("insert into steps values ('after')");
         String primary = ORDERS.primary();
         String segment =
