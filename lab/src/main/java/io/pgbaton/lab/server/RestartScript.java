@@ -80,7 +80,7 @@ public record RestartScript(
             data=%3$s/$node/data
             as_postgres="env HOME=/var/lib/postgresql %11$s"
             $as_postgres %4$s \\
-                --etcd="$etcd" node prepare --node "$node" --data "$data" --bin "$programs" ||
+                --etcd="$etcd" --cluster=orders node prepare --node "$node" --data "$data" --bin "$programs" ||
                 fail "node prepare ended with status $?"
             own=%3$s/$node/postgresql.conf
             set --
