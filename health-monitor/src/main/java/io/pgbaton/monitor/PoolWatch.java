@@ -78,7 +78,11 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
         Duration timeout = context.settings().poolTimeout();
         long started = clock.nanos();
         long stalled = clock.stalledNanos();
-        var seen = observer.check(cluster, context.settings().vantage());
+        String vantage = context.settings().vantage();
+        var seen =
+                context.isIdle(cluster)
+                        ? observer.checkBriefly(cluster, vantage)
+                        : observer.check(cluster, vantage);
         boolean timedOut = !seen.reachable() && clock.nanos() - started >= timeout.toNanos();
         if (!(timedOut && clock.mayHaveCausedTimeout(stalled, timeout))
                 && !Thread.currentThread().isInterrupted()) {

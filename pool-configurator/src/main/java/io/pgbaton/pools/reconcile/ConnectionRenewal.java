@@ -70,6 +70,11 @@ final class ConnectionRenewal {
         activity = null;
     }
 
+    /** Returns whether no command is due, and none may soon become so. */
+    boolean isIdle() {
+        return !reloadDue && reconnects.isEmpty() && activity == null && parameters.isIdle();
+    }
+
     /** Returns whether a command has been deferred. */
     boolean isWaiting() {
         return activity != null;

@@ -64,6 +64,11 @@ final class LoginParameterReset {
         return due;
     }
 
+    /** Returns whether no database is waiting for a server connection or a reset. */
+    boolean isIdle() {
+        return starvedSince.isEmpty() && pending.isEmpty();
+    }
+
     /**
      * Records that the pool has no {@code connect_query}, so that no earlier login can have failed
      * because of it.

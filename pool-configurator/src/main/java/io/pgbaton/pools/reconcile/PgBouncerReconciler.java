@@ -37,6 +37,9 @@ final class PgBouncerReconciler implements PoolReconciler {
      */
     private static final Duration LOGIN_WAIT = Duration.ofMillis(500);
 
+    /** The interval at which a settled pool's connections are checked, and not only its routes. */
+    private static final Duration FULL_CHECK = Duration.ofSeconds(5);
+
     private final PoolIdentity identity;
     private final PoolAccess.OfPgBouncer pgbouncer;
     private final PoolReporter reporter;
@@ -47,6 +50,10 @@ final class PgBouncerReconciler implements PoolReconciler {
     private final InstantSource clock;
     private @Nullable PgBouncerPlan verified;
     private boolean unhardened;
+    private Instant fullCheckDue = Instant.MIN;
+
+    /** Whether the last run ended after a brief check. */
+    private boolean brief;
 
     /** The time at which a pause that has not been sent yet was requested. */
     private @Nullable Instant pauseRequested;
@@ -109,10 +116,16 @@ final class PgBouncerReconciler implements PoolReconciler {
             paused.run();
         }
         pauseRequested = null;
+        brief = false;
         for (int i = 0; i < LOOKS; i++) {
             boolean asItWas = i == 0 && plan.equals(verified);
             PgBouncerSnapshot look = look();
             byHand.retainPaused(paused(look));
+            if (asItWas && isStillSettled(plan, seen, look)) {
+                brief = true;
+                byHand.clearPending();
+                return verified(plan);
+            }
             List<PgBouncerAction> actions = plan(plan, seen, look);
             if (queue && onlyUnpaused(actions) && pgbouncer.console().isGloballyPaused()) {
                 return verified(plan);
@@ -129,6 +142,7 @@ final class PgBouncerReconciler implements PoolReconciler {
             }
             if (actions.isEmpty()) {
                 renewal.advance(queue);
+                fullCheckDue = clock.instant().plus(FULL_CHECK);
                 byHand.clearPending();
                 return verified(plan);
             }
@@ -146,6 +160,15 @@ final class PgBouncerReconciler implements PoolReconciler {
             }
         }
         throw new ConsoleFailure(notAppliedMessage(plan), null);
+    }
+
+    /** Returns whether the routes are as declared, and nothing else needs a check yet. */
+    private boolean isStillSettled(PgBouncerPlan plan, Epoch seen, PgBouncerSnapshot look) {
+        return !plan.queue()
+                && last.settled()
+                && renewal.isIdle()
+                && clock.instant().isBefore(fullCheckDue)
+                && plan.next(seen, look).isEmpty();
     }
 
     /**
@@ -174,7 +197,9 @@ final class PgBouncerReconciler implements PoolReconciler {
 
     @Override
     public void keepReady() {
-        pgbouncer.console().keepConnected(identity.spec().databases());
+        if (!brief) {
+            pgbouncer.console().keepConnected(identity.spec().databases());
+        }
     }
 
     @Override

@@ -136,6 +136,20 @@ final class ApplicationPools {
     }
 
     /**
+     * Returns whether a pool has failing logins, has never had a server connection, or has just
+     * lost them. Frequent polls are then needed to see a login in progress.
+     */
+    boolean mayBeRejected(Instant now) {
+        return pools.values().stream()
+                .anyMatch(
+                        pool ->
+                                !pool.logins.isEmpty()
+                                        || pool.served == null
+                                        || (pool.served.isBefore(now)
+                                                && pool.served.isAfter(now.minus(SEARCH))));
+    }
+
+    /**
      * Returns the roles that are in use. Even a single rejected login leaves a pool behind, so a
      * pool without a recent server connection counts only if no other pool of its database has had
      * one.

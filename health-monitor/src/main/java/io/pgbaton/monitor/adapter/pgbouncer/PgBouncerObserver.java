@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,12 @@ public final class PgBouncerObserver implements PoolObserver {
      */
     private static final int SAMPLES = 40;
 
+    /** The number of brief checks between two full ones. */
+    private static final int BRIEF_CHECKS = 2;
+
+    /** The number of polls for which PgBouncer's settings are not read again in an idle cluster. */
+    private static final int POLLS_PER_SETTINGS = 5;
+
     private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(3);
 
     private final NodeDialer dialer;
@@ -66,6 +73,14 @@ public final class PgBouncerObserver implements PoolObserver {
     private @Nullable Session session;
     private int polls;
     private @Nullable String version;
+    private Map<String, String> settings = Map.of();
+
+    /** The last full check, if brief checks may repeat it. */
+    private @Nullable Settled settled;
+
+    private int briefChecks;
+
+    private record Settled(PoolObserved seen, List<List<@Nullable String>> routes) {}
 
     /**
      * Creates an observer without connecting.
@@ -96,8 +111,33 @@ public final class PgBouncerObserver implements PoolObserver {
 
     @Override
     public PoolObserved check(String cluster, String vantage) {
+        return check(cluster, vantage, false);
+    }
+
+    /** Reads only {@code SHOW DATABASES}, unless that shows a change or a full check is due. */
+    @Override
+    public PoolObserved checkBriefly(String cluster, String vantage) {
+        return check(cluster, vantage, true);
+    }
+
+    private PoolObserved check(String cluster, String vantage, boolean idle) {
+        Settled last = settled;
+        Session kept = session;
         try {
-            return seen(cluster, vantage, open());
+            if (idle
+                    && last != null
+                    && kept != null
+                    && kept.isOpen()
+                    && briefChecks++ < BRIEF_CHECKS
+                    && last.routes().equals(routes(kept.query("SHOW DATABASES", timeout)))) {
+                return repeated(last.seen());
+            }
+            briefChecks = 0;
+            Session console = open();
+            if (!idle || console != kept || polls % POLLS_PER_SETTINGS == 0) {
+                settings = settings(console.query("SHOW CONFIG", timeout));
+            }
+            return seen(cluster, vantage, console);
         } catch (NodeException e) {
             close();
             return new PoolObserved(
@@ -121,7 +161,6 @@ public final class PgBouncerObserver implements PoolObserver {
         TreeSet<String> paused = new TreeSet<>();
         Map<String, String> targets = new TreeMap<>();
         List<String> remarks = new ArrayList<>();
-        Map<String, String> settings = settings(console.query("SHOW CONFIG", timeout));
         if (sharesListenAddress(settings)) {
             remarks.add(
                     "other PgBouncer processes share this address and are not managed; add a unique address to each process's"
@@ -164,21 +203,58 @@ public final class PgBouncerObserver implements PoolObserver {
         }
         applications.update(pools, servers, keepsServers, now);
         PoolObserved.Logins logins = paused.isEmpty() ? waiting(pools, full) : null;
+        PoolObserved seen =
+                new PoolObserved(
+                        cluster,
+                        vantage,
+                        admin.node(),
+                        now,
+                        true,
+                        List.copyOf(paused),
+                        targets,
+                        servers(servers),
+                        version,
+                        null,
+                        remarks.isEmpty() ? null : remarks,
+                        logins == null ? applications.refused(now) : logins,
+                        queryWaitMillis(settings),
+                        applications.clients(now));
+        boolean calm =
+                paused.isEmpty() && seen.logins() == null && !applications.mayBeRejected(now);
+        settled = calm ? new Settled(seen, routes(rows)) : null;
+        return seen;
+    }
+
+    private PoolObserved repeated(PoolObserved seen) {
         return new PoolObserved(
-                cluster,
-                vantage,
-                admin.node(),
-                now,
+                seen.cluster(),
+                seen.vantage(),
+                seen.pool(),
+                wall.get(),
                 true,
-                List.copyOf(paused),
-                targets,
-                servers(servers),
-                version,
+                seen.paused(),
+                seen.targets(),
+                seen.serverAddresses(),
+                seen.version(),
                 null,
-                remarks.isEmpty() ? null : remarks,
-                logins == null ? applications.refused(now) : logins,
-                queryWaitMillis(settings),
-                applications.clients(now));
+                seen.remarks(),
+                null,
+                seen.queryWaitMillis(),
+                seen.clients());
+    }
+
+    /** Returns the columns of {@code SHOW DATABASES} that do not change with the load. */
+    private static List<List<@Nullable String>> routes(Rows rows) {
+        return IntStream.range(0, rows.size())
+                .<List<@Nullable String>>mapToObj(
+                        row ->
+                                Arrays.asList(
+                                        rows.get(row, "name"),
+                                        rows.get(row, "host"),
+                                        rows.get(row, "port"),
+                                        rows.get(row, "paused"),
+                                        rows.get(row, "disabled")))
+                .toList();
     }
 
     /**

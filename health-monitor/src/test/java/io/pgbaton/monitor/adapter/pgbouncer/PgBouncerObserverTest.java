@@ -15,6 +15,7 @@ import io.pgbaton.events.ProbeOutcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,10 +30,10 @@ class PgBouncerObserverTest {
      * Returns a {@code SHOW DATABASES} result with one managed database and several user-defined
      * entries.
      */
-    private static Rows databases(int most) {
+    private static Rows databases(int most, int paused) {
         return rows(
                 "name host port paused disabled max_connections current_connections",
-                "orders 10.0.0.1 5432 0 1 %d 20".formatted(most),
+                "orders 10.0.0.1 5432 %d 1 %d 20".formatted(paused, most),
                 "logins DB1.example 5432 0 0 0 0",
                 "reports 10.0.0.9 5432 0 0 0 0",
                 "both 10.0.0.9,10.0.0.1 5432 0 0 0 0",
@@ -159,6 +160,60 @@ class PgBouncerObserverTest {
         assertThat(polls.getLast().detail()).isEqualTo("SASL authentication failed");
     }
 
+    @Test
+    void shouldReadOnlyTheDatabasesInMostChecksOfAnIdlePool() {
+        // Given
+        Console console = new Console(0, "*");
+        PgBouncerObserver observer = observer("10.0.0.21", console);
+        PoolObserved full = observer.check("c", "a");
+        console.asked.clear();
+
+        // When
+        List<PoolObserved> brief =
+                Stream.generate(() -> observer.checkBriefly("c", "a")).limit(3).toList();
+
+        // Then
+        assertThat(brief).containsOnly(full);
+        assertThat(console.asked)
+                .containsExactly(
+                        "SHOW DATABASES",
+                        "SHOW DATABASES",
+                        "SHOW DATABASES",
+                        "SHOW STATE",
+                        "SHOW SERVERS",
+                        "SHOW POOLS");
+    }
+
+    @Test
+    void shouldSeeAPauseInABriefCheck() {
+        // Given
+        Console console = new Console(0, "*");
+        PgBouncerObserver observer = observer("10.0.0.21", console);
+        observer.check("c", "a");
+
+        // When
+        console.paused = 1;
+
+        // Then
+        assertThat(observer.checkBriefly("c", "a").paused()).containsExactly("orders");
+    }
+
+    @Test
+    void shouldKeepSamplingAPoolThatHasNeverHadAServerConnection() {
+        // Given
+        Console console = new Console(0, "*");
+        console.pool = "orders app 0 0 0";
+        PgBouncerObserver observer = observer("10.0.0.21", console);
+        observer.check("c", "a");
+        console.asked.clear();
+
+        // When
+        observer.checkBriefly("c", "a");
+
+        // Then
+        assertThat(console.asked).contains("SHOW POOLS");
+    }
+
     private static PgBouncerObserver observer(String host) {
         return observer(host, new Console(0, "*"));
     }
@@ -193,6 +248,8 @@ class PgBouncerObserverTest {
         private final String addresses;
         private String pool = "orders app 0 1 0";
         private int most;
+        private int paused;
+        private final List<String> asked = new ArrayList<>();
 
         Console(int peer, String addresses) {
             this.peer = peer;
@@ -201,8 +258,9 @@ class PgBouncerObserverTest {
 
         @Override
         public Rows query(String sql, Duration timeout) {
+            asked.add(sql);
             return switch (sql) {
-                case "SHOW DATABASES" -> databases(most);
+                case "SHOW DATABASES" -> databases(most, paused);
                 case "SHOW CONFIG" ->
                         rows(
                                 "key value",
