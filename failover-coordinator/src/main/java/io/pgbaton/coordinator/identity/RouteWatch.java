@@ -1,6 +1,7 @@
 package io.pgbaton.coordinator.identity;
 
 import io.pgbaton.cluster.access.ServerAddress;
+import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.Topology;
@@ -36,7 +37,7 @@ public final class RouteWatch implements AutoCloseable {
     private static final Duration ROUTINE = Duration.ofSeconds(30);
 
     /** The interval between tests of an unchanged route, each of which logs in to both nodes. */
-    private static final Duration RETEST = Duration.ofMinutes(5);
+    private static final Duration RETEST = Duration.ofMinutes(15);
 
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
@@ -50,10 +51,14 @@ public final class RouteWatch implements AutoCloseable {
     private final ConninfoUpdate update = new ConninfoUpdate();
     private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
     private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
+    private final Map<Pair, Applied> applied = new ConcurrentHashMap<>();
     private final Map<Pair, Backoff> retries = new ConcurrentHashMap<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     private record Pair(String source, String target) {}
+
+    /** A route that a standby was found to use. It is read again when this changes, or is old. */
+    private record Applied(Basis basis, Epoch epoch, @Nullable String route) {}
 
     private record Test(Pair pair, String route) {}
 
@@ -139,7 +144,9 @@ public final class RouteWatch implements AutoCloseable {
             boolean recorded =
                     Objects.equals(route, current)
                             || records.recordRoute(known, pair.source(), pair.target(), route);
-            if (recorded && apply(view, known.topology(), pair, route, context) && route != null) {
+            if (recorded
+                    && apply(view, known.topology(), pair, basis, route, context)
+                    && route != null) {
                 retries.remove(pair);
                 since.postpone(pair, ROUTINE);
             }
@@ -158,18 +165,31 @@ public final class RouteWatch implements AutoCloseable {
             ClusterView view,
             Topology topology,
             Pair pair,
+            Basis basis,
             @Nullable String route,
             RecoveryContext context)
             throws NodeException {
         if (view.lacksStablePrimary()) {
             return false;
         }
-        return !pair.target().equals(topology.primary())
-                || update.setHostaddr(
+        Applied wanted = new Applied(basis, topology.epoch(), route);
+        String timer = "hostaddr " + pair;
+        if (!pair.target().equals(topology.primary())
+                || (wanted.equals(applied.get(pair)) && !since.isDue(timer))) {
+            return true;
+        }
+        applied.remove(pair);
+        boolean done =
+                update.setHostaddr(
                         context.withDialer(dialer).access(new Promise(topology.epoch(), token)),
                         pair.source(),
                         topology,
                         route);
+        if (done) {
+            applied.put(pair, wanted);
+            since.postpone(timer, RETEST);
+        }
+        return done;
     }
 
     private @Nullable String route(

@@ -30,6 +30,10 @@ final class DelayedSlots {
     private static final String DROP_OTHERS =
             "select pg_drop_replication_slot(slot_name) from pg_replication_slots where starts_with(slot_name, '%s') and slot_name not in %s";
 
+    private static final String NONE =
+            "select count(*) = 0 from pg_replication_slots where starts_with(slot_name, '%s')"
+                    .formatted(SlotNames.DELAYED);
+
     /** The nodes that are known to have none of these slots. */
     private final Set<String> clean = ConcurrentHashMap.newKeySet();
 
@@ -79,9 +83,9 @@ final class DelayedSlots {
                 session.query(
                         RetentionSlot.keep(slot.getKey(), slot.getValue(), access.spec()), step);
             }
-        }
-        if (kept.size() == 1) {
-            clean.add(node.name());
+            if (needed.isEmpty() && (kept.size() == 1 || session.query(NONE, step).isTrue())) {
+                clean.add(node.name());
+            }
         }
     }
 

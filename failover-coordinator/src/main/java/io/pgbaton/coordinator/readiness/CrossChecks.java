@@ -57,10 +57,13 @@ final class CrossChecks {
     }
 
     /**
-     * Tests the replication login from each of these nodes to every other one that is, or may
+     * Tests the replication login from some nodes to every other responding one that is, or may
      * become, the primary.
+     *
+     * @param earlier the results that remain valid for the other responding nodes
      */
-    ReplicationLogins testReplicationLogins(Set<String> answering, String primary) {
+    ReplicationLogins testReplicationLogins(
+            Set<String> answering, Set<String> sources, String primary, ReplicationLogins earlier) {
         List<String> nodes = List.copyOf(new TreeSet<>(answering));
         ReplicationLoginProbe probe = new ReplicationLoginProbe(dialer, spec, routes);
         return new ReplicationLogins(
@@ -69,8 +72,17 @@ final class CrossChecks {
                                 Gatherers.mapConcurrent(
                                         spec.nodes().size(),
                                         source ->
-                                                probe.probeFrom(
-                                                        source, targets(nodes, source, primary))))
+                                                sources.contains(source)
+                                                        ? probe.probeFrom(
+                                                                source,
+                                                                targets(nodes, source, primary))
+                                                        : earlier.attempts().stream()
+                                                                .filter(
+                                                                        attempt ->
+                                                                                attempt.from()
+                                                                                        .equals(
+                                                                                                source))
+                                                                .toList()))
                         .flatMap(List::stream)
                         .toList());
     }

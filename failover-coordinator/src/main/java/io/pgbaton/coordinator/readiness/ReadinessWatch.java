@@ -22,12 +22,15 @@ import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -39,10 +42,13 @@ import org.jspecify.annotations.Nullable;
  * if something is missing. A new problem is checked again soon. The alert fires after two
  * consecutive checks with a problem, so that a half-written file does not raise it, and resolves
  * after two without one, so that a flapping problem raises only one alert.
+ *
+ * <p>The rehearsal and the replication logins need most of a check's logins. While nothing is
+ * wrong, each routine check therefore runs them on only one node, in turn.
  */
 public final class ReadinessWatch {
 
-    /** The interval between checks, each of which logs in to every node six times. */
+    /** The interval between routine checks. */
     private static final Duration EVERY = Duration.ofMinutes(2);
 
     private static final Duration WHILE_UNWELL = Duration.ofSeconds(30);
@@ -73,6 +79,11 @@ public final class ReadinessWatch {
 
     private @Nullable Object question;
     private long askedAt;
+
+    /** The promise and the responding nodes of the last check. */
+    private List<Object> basis = List.of();
+
+    private int turn;
 
     /**
      * The result of one readiness check.
@@ -217,16 +228,11 @@ public final class ReadinessWatch {
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
         ClusterSpec spec = context.spec();
         Rehearsal rehearsal = new Rehearsal(context, promise, primary);
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (ClusterSpec.Node node : spec.nodes()) {
-                threads.execute(
-                        () ->
-                                seen.compute(
-                                        node.name(),
-                                        (name, before) ->
-                                                check(node, before, rehearsal, answering)));
-            }
-        }
+        onEach(
+                spec.nodes().stream().map(ClusterSpec.Node::name).toList(),
+                (name, before) -> read(spec.nodeOrThrow(name), before, rehearsal, answering));
+        Set<String> tested = nodesToTest(promise, answering.keySet(), awaited);
+        onEach(tested, (name, before) -> rehearse(name, before, rehearsal));
         Map<String, NodeFitness> nodes = new TreeMap<>();
         List<ReadinessFinding> tried = new ArrayList<>();
         new TreeMap<>(seen)
@@ -237,7 +243,8 @@ public final class ReadinessWatch {
                             }
                             tried.addAll(now.tried());
                         });
-        ReplicationLogins logins = across.testReplicationLogins(answering.keySet(), primary);
+        ReplicationLogins logins =
+                across.testReplicationLogins(answering.keySet(), tested, primary, last.logins());
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
                         .and(across.findDifferences(answering, primary, awaited));
@@ -276,32 +283,64 @@ public final class ReadinessWatch {
         }
     }
 
-    /**
-     * Checks one node. A node that is down is not reported here, because other alerts cover that.
-     */
-    private Seen check(
+    /** Returns the nodes on which this check rehearses, and tests the replication logins. */
+    private Set<String> nodesToTest(Promise promise, Set<String> answering, boolean awaited) {
+        List<String> nodes = answering.stream().sorted().toList();
+        List<Object> before = basis;
+        basis = List.of(promise, nodes);
+        boolean routine =
+                !awaited
+                        && basis.equals(before)
+                        && !nodes.isEmpty()
+                        && last.readiness().defects().isEmpty()
+                        && last.logins().untestedReason(nodes).isEmpty();
+        return routine ? Set.of(nodes.get(turn++ % nodes.size())) : Set.copyOf(nodes);
+    }
+
+    /** Updates what is known of some nodes, all at once. */
+    private void onEach(Collection<String> nodes, BiFunction<String, Seen, Seen> update) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (String node : nodes) {
+                Seen before = seen.getOrDefault(node, new Seen(null, List.of()));
+                threads.execute(() -> seen.put(node, update.apply(node, before)));
+            }
+        }
+    }
+
+    private Seen read(
             ClusterSpec.Node node,
-            @Nullable Seen before,
+            Seen known,
             Rehearsal rehearsal,
             Map<String, NodeProfile> answering) {
-        Seen known = before == null ? new Seen(null, List.of()) : before;
         try {
             NodeFitness fitness = reader.read(dialer, context.spec(), node);
             answering.put(node.name(), fitness.profile());
-            known = new Seen(fitness, known.tried());
+            return new Seen(fitness, known.tried());
+        } catch (NodeException e) {
+            return failed(node.name(), known, rehearsal, e);
+        }
+    }
+
+    private Seen rehearse(String node, Seen known, Rehearsal rehearsal) {
+        try {
             // Skip the rehearsal if privileges are missing: its failure is already known.
-            List<ReadinessFinding> tried =
+            return new Seen(
+                    known.fitness(),
                     known.lacksRights()
                             ? List.of()
-                            : rehearsal.rehearse(node.name()).orElse(known.tried());
-            return new Seen(known.fitness(), tried);
+                            : rehearsal.rehearse(node).orElse(known.tried()));
         } catch (NodeException e) {
-            return switch (e.kind()) {
-                case REJECTED, NOT_DIALLED -> known.refusing(shut(node.name(), e));
-                case SQL -> known.refusing(rehearsal.rejectionDefect(node.name(), e));
-                default -> known.missedAgain(e);
-            };
+            return failed(node, known, rehearsal, e);
         }
+    }
+
+    /** A node that is down is not reported here, because other alerts cover that. */
+    private Seen failed(String node, Seen known, Rehearsal rehearsal, NodeException e) {
+        return switch (e.kind()) {
+            case REJECTED, NOT_DIALLED -> known.refusing(shut(node, e));
+            case SQL -> known.refusing(rehearsal.rejectionDefect(node, e));
+            default -> known.missedAgain(e);
+        };
     }
 
     private ReadinessFinding shut(String node, NodeException e) {

@@ -2,13 +2,17 @@ package io.pgbaton.cluster.tls;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
@@ -26,6 +30,16 @@ import org.jspecify.annotations.Nullable;
 final class ServerTrust extends X509ExtendedTrustManager {
 
     private static final Logger LOG = Logger.getLogger(ServerTrust.class);
+
+    /**
+     * The last parsed content of each CA file. Parsing it would be the main cost of a refused
+     * connection.
+     */
+    private static final Map<Path, Parsed> PARSED = new ConcurrentHashMap<>();
+
+    private static final long LARGEST_CACHED = 1 << 20;
+
+    private record Parsed(String content, X509ExtendedTrustManager manager) {}
 
     private final @Nullable Path authority;
     private final Supplier<Optional<Path>> system;
@@ -52,6 +66,30 @@ final class ServerTrust extends X509ExtendedTrustManager {
     }
 
     private static X509ExtendedTrustManager read(@Nullable Path authority) {
+        String content = authority == null ? null : content(authority);
+        if (authority == null || content == null) {
+            return parse(authority);
+        }
+        Parsed known = PARSED.get(authority);
+        if (known == null || !known.content().equals(content)) {
+            known = new Parsed(content, parse(authority));
+            PARSED.put(authority, known);
+        }
+        return known.manager();
+    }
+
+    /** Returns a file's bytes as text, or null if it cannot be cached. */
+    private static @Nullable String content(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= LARGEST_CACHED
+                    ? Files.readString(file, StandardCharsets.ISO_8859_1)
+                    : null;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private static X509ExtendedTrustManager parse(@Nullable Path authority) {
         try {
             TrustManagerFactory factory =
                     TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -56,30 +56,36 @@ public final class NodeFactsReader {
         ClusterSpec.Role control = spec.credentials().control();
         Login login = Login.readOnly(control, ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, timeout)) {
-            List<Grants.Grant> grants = Grants.of(spec.credentials());
-            Rows facts = session.query(query(grants), timeout);
-            boolean files = is(facts, "files");
-            Promise promised =
-                    files
-                            ? Promise.parse(
-                                    session.query(FileSettings.query(Promise.SETTING), timeout)
-                                            .single())
-                            : Promise.NONE;
-            return new NodeFacts(
-                    node.name(),
-                    is(facts, "standby"),
-                    String.valueOf(facts.get(0, "system")),
-                    Integer.parseInt(String.valueOf(facts.get(0, "version"))),
-                    Integer.parseInt(String.valueOf(facts.get(0, "timeline"))),
-                    is(facts, "readonly"),
-                    promised,
-                    facts.get(0, "upstream"),
-                    facts.get(0, "address"),
-                    Set.copyOf(List.of(String.valueOf(facts.get(0, "followers")).split(","))),
-                    is(facts, "schema"),
-                    lacking(grants, facts),
-                    is(facts, "rewindable"));
+            return read(session, spec, node);
         }
+    }
+
+    /** Reads one node over an open session of the control role. */
+    public NodeFacts read(Session session, ClusterSpec spec, ClusterSpec.Node node)
+            throws NodeException {
+        List<Grants.Grant> grants = Grants.of(spec.credentials());
+        Rows facts = session.query(query(grants), timeout);
+        boolean files = is(facts, "files");
+        Promise promised =
+                files
+                        ? Promise.parse(
+                                session.query(FileSettings.query(Promise.SETTING), timeout)
+                                        .single())
+                        : Promise.NONE;
+        return new NodeFacts(
+                node.name(),
+                is(facts, "standby"),
+                String.valueOf(facts.get(0, "system")),
+                Integer.parseInt(String.valueOf(facts.get(0, "version"))),
+                Integer.parseInt(String.valueOf(facts.get(0, "timeline"))),
+                is(facts, "readonly"),
+                promised,
+                facts.get(0, "upstream"),
+                facts.get(0, "address"),
+                Set.copyOf(List.of(String.valueOf(facts.get(0, "followers")).split(","))),
+                is(facts, "schema"),
+                lacking(grants, facts),
+                is(facts, "rewindable"));
     }
 
     private static String query(List<Grants.Grant> grants) {

@@ -81,12 +81,12 @@ public final class FitnessReader {
     /** Reads a node that pgbaton manages, connecting as the control role. */
     public NodeFitness read(NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node node)
             throws NodeException {
-        NodeFacts facts = new NodeFactsReader(dialer, patience).read(spec, node);
         ClusterSpec.Credentials roles = spec.credentials();
         List<String> names =
                 List.of(roles.control().user(), roles.monitor().user(), roles.replication().user());
         Login login = Login.readOnly(roles.control(), ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, patience)) {
+            NodeFacts facts = new NodeFactsReader(dialer, patience).read(session, spec, node);
             new ProfileReader(patience).begin(session);
             NodeFitness.Logins logins =
                     new NodeFitness.Logins(
