@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     heartbeat from any vantage, by the monitor's monotonic clock; 0 if it received either since
  *     the previous probe
  * @param logins the outcome of this vantage's new test logins to the node; null if it attempts none
+ * @param stateAgeMillis how long before {@code at} the state was read, if this probe was a ping
+ *     that confirmed only the node's role and configuration; otherwise null
  */
 public record NodeObserved(
         String cluster,
@@ -41,8 +43,45 @@ public record NodeObserved(
         @Nullable NodeState state,
         @Nullable Heartbeat heartbeat,
         @Nullable Long stalledMillis,
-        @Nullable Logins logins)
+        @Nullable Logins logins,
+        @Nullable Long stateAgeMillis)
         implements Event {
+
+    /** Creates an observation whose state was read by this probe. */
+    public NodeObserved(
+            String cluster,
+            String vantage,
+            String node,
+            Instant at,
+            ProbeOutcome outcome,
+            Instant outcomeSince,
+            long outcomeAgeMillis,
+            int outcomeCount,
+            @Nullable Long missingMillis,
+            double latencyMillis,
+            @Nullable String detail,
+            @Nullable NodeState state,
+            @Nullable Heartbeat heartbeat,
+            @Nullable Long stalledMillis,
+            @Nullable Logins logins) {
+        this(
+                cluster,
+                vantage,
+                node,
+                at,
+                outcome,
+                outcomeSince,
+                outcomeAgeMillis,
+                outcomeCount,
+                missingMillis,
+                latencyMillis,
+                detail,
+                state,
+                heartbeat,
+                stalledMillis,
+                logins,
+                null);
+    }
 
     /** Creates an observation of a node on which new logins are not tested. */
     public NodeObserved(
@@ -131,7 +170,8 @@ public record NodeObserved(
                 state,
                 heartbeat,
                 stalledMillis,
-                logins);
+                logins,
+                stateAgeMillis);
     }
 
     /**

@@ -311,7 +311,8 @@ public class Coordinator {
             evidence(cluster)
                     .addPollResponse(
                             vantage, clock, askedNanos, byCluster.getOrDefault(cluster, List.of()));
-            if (included != null) {
+            // Only the response to a long poll is limited to the clusters that have changed.
+            if (included != null && answer.sequence() == null) {
                 evidence(cluster).wake();
             }
         }

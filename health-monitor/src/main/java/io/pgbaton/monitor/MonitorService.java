@@ -113,6 +113,12 @@ class MonitorService {
                 config.vantage().orElse(""), clock.now(), isOverloaded(), known);
     }
 
+    /** Returns the body of {@code GET /observations}, with what a polling decider lacks. */
+    Observations.Newest storedSince(String coordinator, Set<String> busy, long known) {
+        return observations.storedSince(
+                config.vantage().orElse(""), clock.now(), isOverloaded(), coordinator, busy, known);
+    }
+
     void recordPoll(String coordinator, Set<String> busy) {
         observations.demand().recordPoll(coordinator, busy, clock.nanos());
     }

@@ -1,7 +1,6 @@
 package io.pgbaton.monitor;
 
 import io.pgbaton.events.HeartbeatOutcome;
-import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.NodeObserver;
 import io.pgbaton.monitor.domain.Cadence;
@@ -13,10 +12,8 @@ import io.pgbaton.monitor.domain.ProbeResult;
 import io.pgbaton.monitor.domain.ProbeTimes;
 import io.pgbaton.monitor.domain.SilenceDeadline;
 import io.pgbaton.monitor.domain.SlowestAnswer;
-import io.pgbaton.monitor.domain.StandbyProgress;
 import io.pgbaton.monitor.domain.WatchPlan.NodeTarget;
 import java.time.Duration;
-import java.time.Instant;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Probes one node on its own virtual thread, for as long as the node is in the cluster file. Probes
  * run at a fixed interval, less often on a standby of an idle cluster, and also immediately when
  * the connection breaks or a late answer arrives, {@code refusedGap} after a first refused
- * connection, and {@code silence} after a first missed probe.
+ * connection, and {@code silence} after a first missed probe. Most probes of an idle cluster's
+ * primary are only pings (docs/decisions/0145).
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 
@@ -34,6 +32,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final NodeTarget target;
     private final WatchContext context;
     private final Neighbours neighbours;
+    private final NodeReports reports;
     private final Cadence cadence;
     private final SilenceDeadline deadline;
     private final NodeObserver observer;
@@ -41,11 +40,15 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private final SilenceRepeater repeater;
     private final PeriodicTask repeating;
     private @Nullable OutcomeRun run;
-    private @Nullable ProbeOutcome logged;
     private @Nullable Duration answerLatency;
     private SlowestAnswer slowest = SlowestAnswer.NONE;
-    private @Nullable StandbyProgress inflow;
     private boolean wasIdle;
+    private boolean wasHeartbeatLate;
+
+    /** The state that pings confirm, or null if the next probe must read the state. */
+    private @Nullable StateRead lastRead;
+
+    private record StateRead(ProbeResult.Answered answer, long nanos) {}
 
     /** The value of {@link Clock#stalledNanos} at the end of the previous probe. */
     private long stalledBefore;
@@ -76,6 +79,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         this.target = target;
         this.context = context;
         this.neighbours = neighbours;
+        this.reports = new NodeReports(cluster, target.address().node(), context, neighbours);
         WatchSettings settings = context.settings();
         Clock clock = context.clock();
         this.cadence =
@@ -126,9 +130,15 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                 before != null && before.outcome() == ProbeOutcome.ANSWERED
                         ? slowest.timeout(context.settings().timeout(), target.silence())
                         : deadline.timeoutAt(before, started, answerLatency);
+        NodeObserver.Kind kind =
+                deciding
+                        ? NodeObserver.Kind.DECIDING
+                        : mayPing(started) ? NodeObserver.Kind.PING : NodeObserver.Kind.STATE;
+        StateRead read = lastRead;
+        lastRead = null;
         ProbeResult result;
         try {
-            result = observer.probe(timeout, deciding);
+            result = observer.probe(timeout, kind);
         } finally {
             repeater.stop();
         }
@@ -137,6 +147,8 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         stalledBefore += stalled;
         return switch (result) {
             case ProbeResult.NotProbed(String trouble) -> handleSkippedProbe(trouble, ended);
+            case ProbeResult.Unchanged(Duration latency) ->
+                    confirm(kind == NodeObserver.Kind.PING ? read : null, latency, ended);
             case ProbeResult.Evidence evidence when isSpoiledByStall(evidence) -> endRun(ended);
             case ProbeResult.Evidence evidence ->
                     seen(
@@ -144,6 +156,46 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                             evidence,
                             new ProbeTimes(started, ended, timeout));
         };
+    }
+
+    /**
+     * Handles the answer to a ping.
+     *
+     * @param read the state that it confirms; null if the ping was late and reported as missed,
+     *     which the next probe corrects at once
+     */
+    private long confirm(@Nullable StateRead read, Duration latency, long ended) {
+        OutcomeRun after =
+                OutcomeRun.after(run, ProbeOutcome.ANSWERED, context.clock().now(), ended);
+        run = after;
+        slowest = slowest.after(latency, ended);
+        lastRead = read;
+        if (read == null) {
+            return ended;
+        }
+        long age = Duration.ofNanos(ended - read.nanos()).toMillis();
+        context.observations()
+                .confirm(reports.observation(read.answer(), after, latency.toNanos() / 1e6, age));
+        return cadence.nextTick(ended);
+    }
+
+    /**
+     * Returns whether a ping suffices. When a heartbeat becomes late, this also probes the
+     * standbys, because the time for which they receive nothing counts from a probe.
+     */
+    private boolean mayPing(long now) {
+        HeartbeatRun heartbeat = neighbours.heartbeat(name());
+        LoginRun logins = neighbours.logins(name());
+        boolean late = heartbeat != null && heartbeat.isLate(WatchSettings.SLOW, now);
+        if (late && !wasHeartbeatLate && wasIdle) {
+            probeOtherNodes();
+        }
+        wasHeartbeatLate = late;
+        return lastRead != null
+                && now < cadence.nextIdleTick(lastRead.nanos())
+                && !late
+                && (logins == null || logins.run().outcome() == ProbeOutcome.ANSWERED)
+                && context.isIdle(cluster);
     }
 
     /**
@@ -159,7 +211,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     /** Ends the current run of outcomes, because the node's state is unknown for a while. */
     private long endRun(long ended) {
         run = null;
-        inflow = null;
+        reports.forgetProgress();
         return cadence.nextTick(ended);
     }
 
@@ -179,6 +231,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         run = after;
         if (neighbours.isPrimary(name())) {
             context.observations().demand().setPrimaryFailing(cluster, isFailing(after));
+            if (after.outcome() != ProbeOutcome.ANSWERED) {
+                context.observations().demand().recordDisturbance(cluster, probe.endedNanos());
+            }
         }
         Duration latency = probe.latency();
         if (result instanceof ProbeResult.Answered answered) {
@@ -190,12 +245,15 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
             double latencyMillis = latency.toNanos() / 1e6;
             Duration decisive =
                     target.silence().multipliedBy(2).plus(target.refusedGap()).plusSeconds(2);
-            context.report(observed(result, after, latencyMillis), decisive);
+            context.report(reports.observation(result, after, latencyMillis, null), decisive);
             if (after.outcome() == ProbeOutcome.SILENT) {
                 repeater.repeat(
-                        () -> context.publish(observed(result, after, latencyMillis), decisive));
+                        () ->
+                                context.publish(
+                                        reports.observation(result, after, latencyMillis, null),
+                                        decisive));
             }
-            logChange(after, result);
+            reports.logChange(after, result);
         }
         return schedule(before, after, result);
     }
@@ -213,6 +271,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                 result instanceof ProbeResult.Answered answered
                         ? answered.state().inRecovery()
                         : !neighbours.isPrimary(name());
+        if (idle && !standby && result instanceof ProbeResult.Answered answered) {
+            lastRead = new StateRead(answered, after.lastNanos());
+        }
         return idle && standby
                 ? cadence.nextIdleTick(after.lastNanos())
                 : deadline.nextProbe(after, cadence.nextProbe(after));
@@ -227,56 +288,6 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private void probeOtherNodes() {
         if (neighbours.isPrimary(name())) {
             neighbours.wakeAllBut(name());
-        }
-    }
-
-    private NodeObserved observed(
-            ProbeResult.Evidence result, OutcomeRun now, double latencyMillis) {
-        Instant at = context.clock().now();
-        long nanos = now.lastNanos();
-        Duration missing = now.missedFor();
-        HeartbeatRun heartbeat = neighbours.heartbeat(name());
-        LoginRun logins = neighbours.logins(name());
-        Long stalledMillis = null;
-        if (result instanceof ProbeResult.Answered answered) {
-            inflow = StandbyProgress.after(inflow, answered.state(), nanos);
-            stalledMillis = inflow == null ? null : inflow.stalledFor(nanos).toMillis();
-        }
-        return new NodeObserved(
-                cluster,
-                context.settings().vantage(),
-                name(),
-                at,
-                now.outcome(),
-                now.since(),
-                now.age().toMillis(),
-                now.count(),
-                missing == null ? null : missing.toMillis(),
-                latencyMillis,
-                detail(result, heartbeat),
-                result instanceof ProbeResult.Answered answered ? answered.state() : null,
-                heartbeat == null ? null : heartbeat.seen(nanos),
-                stalledMillis,
-                logins == null ? null : logins.seen(nanos));
-    }
-
-    private static @Nullable String detail(ProbeResult result, @Nullable HeartbeatRun heartbeat) {
-        if (result instanceof ProbeResult.Failed failed) {
-            return failed.detail();
-        }
-        return heartbeat == null ? null : heartbeat.last().detail();
-    }
-
-    private void logChange(OutcomeRun after, ProbeResult result) {
-        if (after.outcome() != logged) {
-            LOG.infof(
-                    "probe outcome changed cluster=%s node=%s outcome=%s before=%s detail=%s",
-                    cluster,
-                    name(),
-                    after.outcome(),
-                    logged == null ? "none" : logged,
-                    result instanceof ProbeResult.Failed failed ? failed.detail() : "-");
-            logged = after.outcome();
         }
     }
 

@@ -5,13 +5,17 @@ import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
 import io.pgbaton.monitor.domain.Demand;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +24,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class Observations {
 
-    private final NavigableMap<Subject, NodeObserved> nodes = new ConcurrentSkipListMap<>();
-    private final NavigableMap<Subject, PoolObserved> pools = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Subject, Stored<NodeObserved>> nodes = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Subject, Stored<PoolObserved>> pools = new ConcurrentSkipListMap<>();
     private final Map<Subject, String> notAsked = new ConcurrentSkipListMap<>();
     private final Map<String, String> writable = new ConcurrentHashMap<>();
     private final ChangeSignal newsSignal = new ChangeSignal();
     private final Demand demand = new Demand();
     private volatile StoreHealth etcd = new StoreHealth(false, List.of(), List.of());
+
+    /**
+     * Random, so that a sequence number of an earlier process is not mistaken for a current one.
+     */
+    private final long firstSequence = ThreadLocalRandom.current().nextLong(1, 1L << 52);
+
+    private long sequence = firstSequence;
+
+    /** An observation, numbered in the order of storing. */
+    private record Stored<T>(T seen, long sequence) {}
 
     private record Subject(String cluster, String name) implements Comparable<Subject> {
         @Override
@@ -52,7 +66,27 @@ final class Observations {
         }
         Subject subject = new Subject(seen.cluster(), seen.node());
         notAsked.remove(subject);
-        return nodes.put(subject, seen);
+        return store(nodes, subject, seen);
+    }
+
+    /**
+     * Replaces a node's observation after a ping. It keeps its sequence number, because an idle
+     * cluster's decider does not need it.
+     */
+    void confirm(NodeObserved seen) {
+        nodes.computeIfPresent(
+                new Subject(seen.cluster(), seen.node()),
+                (_, before) -> new Stored<>(seen, before.sequence()));
+    }
+
+    private synchronized <T> @Nullable T store(
+            Map<Subject, Stored<T>> all, Subject subject, T seen) {
+        Stored<T> before = all.put(subject, new Stored<>(seen, ++sequence));
+        return before == null ? null : before.seen();
+    }
+
+    private synchronized long lastSequence() {
+        return sequence;
     }
 
     /**
@@ -76,7 +110,7 @@ final class Observations {
 
     /** Stores a pool's observation and returns the previous one, or null if there was none. */
     @Nullable PoolObserved put(PoolObserved seen) {
-        return pools.put(new Subject(seen.cluster(), seen.pool()), seen);
+        return store(pools, new Subject(seen.cluster(), seen.pool()), seen);
     }
 
     void put(StoreHealth seen) {
@@ -129,6 +163,37 @@ final class Observations {
         return response(vantage, at, news, overloaded, clusters);
     }
 
+    /**
+     * Returns what a decider lacks: all observations of its busy clusters, and those of its other
+     * clusters that were stored after its previous poll.
+     *
+     * @param known the sequence number of the previous response
+     */
+    Newest storedSince(
+            String vantage,
+            Instant at,
+            boolean overloaded,
+            String coordinator,
+            Set<String> busy,
+            long known) {
+        long news = newsSignal.count();
+        long last = lastSequence();
+        List<String> clusters = demand.clustersOf(coordinator, busy);
+        ToLongFunction<String> after =
+                cluster ->
+                        known < firstSequence || known > last || busy.contains(cluster) ? 0 : known;
+        return new Newest(
+                vantage,
+                at,
+                news,
+                last,
+                overloaded,
+                clusters,
+                of(nodes, clusters, after),
+                of(pools, clusters, after),
+                etcd);
+    }
+
     private Newest response(
             String vantage,
             Instant at,
@@ -139,25 +204,35 @@ final class Observations {
                 vantage,
                 at,
                 news,
+                null,
                 overloaded,
                 clusters,
-                of(nodes, clusters),
-                of(pools, clusters),
+                of(nodes, clusters, _ -> 0),
+                of(pools, clusters, _ -> 0),
                 etcd);
     }
 
-    private static <T> List<T> of(NavigableMap<Subject, T> all, @Nullable List<String> clusters) {
+    /**
+     * @param after the sequence number up to which a cluster's observations are omitted
+     */
+    private static <T> List<T> of(
+            NavigableMap<Subject, Stored<T>> all,
+            @Nullable List<String> clusters,
+            ToLongFunction<String> after) {
         if (clusters == null) {
-            return List.copyOf(all.values());
+            return all.values().stream().map(Stored::seen).toList();
         }
-        return clusters.stream()
-                .flatMap(
-                        name ->
-                                all
-                                        .subMap(new Subject(name, ""), new Subject(name + '\0', ""))
-                                        .values()
-                                        .stream())
-                .toList();
+        List<T> found = new ArrayList<>();
+        for (String name : clusters) {
+            long known = after.applyAsLong(name);
+            for (Stored<T> one :
+                    all.subMap(new Subject(name, ""), new Subject(name + '\0', "")).values()) {
+                if (one.sequence() > known) {
+                    found.add(one.seen());
+                }
+            }
+        }
+        return found;
     }
 
     /**
@@ -166,6 +241,7 @@ final class Observations {
      * @param at the time of the response by the monitor's wall clock, from which a client can
      *     compute an observation's age even if its own clock differs
      * @param news the number of significant changes since the monitor started
+     * @param sequence the value of {@code since} for the next poll; null unless the request had one
      * @param overloaded whether the monitor gets too little CPU time to report timeouts
      * @param clusters the clusters to which the response is limited; null if it has all
      * @param etcd whether an etcd quorum responds to this vantage, and which members do
@@ -174,6 +250,7 @@ final class Observations {
             String vantage,
             Instant at,
             long news,
+            @Nullable Long sequence,
             boolean overloaded,
             @Nullable List<String> clusters,
             List<NodeObserved> nodes,

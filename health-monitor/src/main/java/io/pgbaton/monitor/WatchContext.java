@@ -6,7 +6,6 @@ import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.events.Event;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.PoolObserved;
-import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.monitor.adapter.postgres.Background;
 import io.pgbaton.monitor.domain.Cadence;
 import io.pgbaton.monitor.domain.Clock;
@@ -62,10 +61,8 @@ record WatchContext(
         boolean significant =
                 SignificantChange.between(before, seen)
                         || SignificantChange.isEarlyFailure(seen, decisive);
-        if (significant || seen.outcome() != ProbeOutcome.ANSWERED) {
-            observations.demand().recordDisturbance(seen.cluster(), clock.nanos());
-        }
         if (significant) {
+            observations.demand().recordDisturbance(seen.cluster(), clock.nanos());
             publisher.publish(seen);
             observations.newsSignal().signal(seen.cluster());
         } else {

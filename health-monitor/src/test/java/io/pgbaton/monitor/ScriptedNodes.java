@@ -102,6 +102,7 @@ final class ScriptedNodes implements NodeDialer {
         row.put("pending", null);
         row.put("can_promised", "f");
         row.put("can_heartbeats", "f");
+        row.put("loaded", "2026-01-01 00:00:00+00");
         row.put("delayed", "f");
         row.put("limit_too_low", "f");
         List<@Nullable String> values = new ArrayList<>(row.values());

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,14 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
 
     long frozenUntil = FOREVER;
 
+    /** The time from which the primary reports that it is a standby. */
+    long demotedAt = FOREVER;
+
+    /** The latest heartbeats on the primary. */
+    @Nullable HeartbeatRun heartbeat;
+
+    final Observations observations = new Observations();
+
     int logins;
     long standbysProbedAt;
 
@@ -66,7 +75,7 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
                         (address, login, timeout) -> connect(timeout),
                         time,
                         time,
-                        new Observations(),
+                        observations,
                         event -> seen.add((NodeObserved) event),
                         new MonitorMetrics(new SimpleMeterRegistry()));
         NodeTarget target =
@@ -102,6 +111,19 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
         return OptionalLong.empty();
     }
 
+    /** Makes the cluster idle, as after its decider's poll, and runs the watch until it pings. */
+    SimulatedVantage idleAfter(long millis) {
+        observations.demand().setDecider("orders", "coordinator");
+        observations.demand().recordPoll("coordinator", Set.of(), 0);
+        runUntil(millis);
+        return this;
+    }
+
+    /** Returns the observation that a request would get now. */
+    NodeObserved latest() {
+        return observations.newest("a", time.now(), false, null).nodes().getFirst();
+    }
+
     /** Runs the watch until the given time. */
     void runUntil(long end) {
         while (time.millis() < end) {
@@ -119,7 +141,7 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
             @Override
             public Rows query(String sql, Duration queryTimeout) throws NodeException {
                 exchange(queryTimeout, Kind.BROKEN);
-                return ScriptedNodes.answer(false);
+                return ScriptedNodes.answer(time.millis() >= demotedAt);
             }
         };
     }
@@ -152,7 +174,7 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
 
     @Override
     public @Nullable HeartbeatRun heartbeat(String node) {
-        return null;
+        return heartbeat;
     }
 
     @Override

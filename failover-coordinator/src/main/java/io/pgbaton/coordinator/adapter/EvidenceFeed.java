@@ -46,6 +46,7 @@ public final class EvidenceFeed {
     private final LongSupplier nanos;
     private long news;
     private Activity activity = Activity.DISTURBED;
+    private String primary = "";
 
     /** Whether the evidence was calm when it last changed. */
     private boolean calm;
@@ -105,14 +106,21 @@ public final class EvidenceFeed {
 
     private void wakeUnlessIdle() {
         boolean wasIdle = isIdle();
-        calm = CalmEvidence.of(book.at(nanos.getAsLong())).isPresent();
+        calm = CalmEvidence.of(book.at(nanos.getAsLong()), primary).isPresent();
         if (!wasIdle || !calm) {
             wake();
         }
     }
 
-    public synchronized void setActivity(Activity found) {
+    /**
+     * @param judged the primary of that round; empty if there is none
+     */
+    public synchronized void setActivity(Activity found, String judged) {
         activity = found;
+        if (!judged.equals(primary)) {
+            primary = judged;
+            calm = CalmEvidence.of(book.at(nanos.getAsLong()), primary).isPresent();
+        }
     }
 
     /** Returns whether the cluster has only routine work, and no sign of a failure. */
@@ -135,7 +143,11 @@ public final class EvidenceFeed {
     private boolean take(NodeObserved seen, long now) {
         boolean taken = book.add(seen, now);
         if (taken && seen.state() != null) {
-            answers.put(seen.node(), new Answer(seen.state(), now));
+            Long age = seen.stateAgeMillis();
+            answers.merge(
+                    seen.node(),
+                    new Answer(seen.state(), now - (age == null ? 0 : age) * 1_000_000),
+                    (known, next) -> next.nanos() - known.nanos() < 0 ? known : next);
             rates.add(seen.node(), seen.state(), now);
         }
         return taken;
@@ -164,7 +176,7 @@ public final class EvidenceFeed {
         long now = nanos.getAsLong();
         Evidence seen = book.at(now);
         Evidence evidence =
-                activity == Activity.DISTURBED ? seen : CalmEvidence.of(seen).orElse(seen);
+                activity == Activity.DISTURBED ? seen : CalmEvidence.of(seen, primary).orElse(seen);
         return evidence.withBacklogs(rates.backlogs(now));
     }
 

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.adapter;
 
+import io.pgbaton.cluster.time.MainLoops;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.adapter.MonitorDirectory.Monitor;
@@ -42,6 +43,7 @@ public final class ObservationPull implements AutoCloseable {
     private final MonitorClient client;
     private final Map<String, Long> notBefore = new ConcurrentHashMap<>();
     private final Map<String, Backoff> retries = new ConcurrentHashMap<>();
+    private final Map<String, Long> sequences = new ConcurrentHashMap<>();
     private final Thread thread;
 
     /** Receives the monitors' responses. */
@@ -82,13 +84,17 @@ public final class ObservationPull implements AutoCloseable {
         this.client = client;
         this.wanted = wanted;
         this.sink = sink;
-        this.thread = Thread.ofVirtual().name("observation-pull").start(this::run);
+        this.thread =
+                Thread.ofVirtual()
+                        .name("observation-pull")
+                        .start(() -> MainLoops.shared().watch(this::run));
     }
 
-    private void run() {
+    private void run(Runnable advance) {
         Wait.repeat(
                 EVERY,
                 () -> {
+                    advance.run();
                     if (deciding.getAsBoolean()) {
                         for (Monitor monitor : directory.monitors()) {
                             if (wanted.test(monitor.vantage())) {
@@ -110,11 +116,16 @@ public final class ObservationPull implements AutoCloseable {
             return;
         }
         notBefore.put(monitor.address(), asked + TIMEOUT.plus(AFTER_FAILURE).toNanos());
-        client.fetch(monitor.address(), TIMEOUT, poller.apply(monitor.vantage()))
+        client.fetch(
+                        monitor.address(),
+                        TIMEOUT,
+                        poller.apply(monitor.vantage()),
+                        sequences.getOrDefault(monitor.address(), 0L))
                 .whenComplete(
                         (answer, failure) -> {
                             directory.logRejection(monitor, failure);
                             if (answer != null) {
+                                sequences.compute(monitor.address(), (_, _) -> answer.sequence());
                                 notBefore.remove(monitor.address());
                                 retries.remove(monitor.address());
                                 boolean prompt = System.nanoTime() - asked <= PROMPT.toNanos();

@@ -122,7 +122,7 @@ final class Term implements Runnable {
             }
             // Whatever ended the term, release the lease so that another decider is elected
             // immediately.
-            decider.evidence().setActivity(Activity.DISTURBED);
+            decider.evidence().setActivity(Activity.DISTURBED, "");
             closeEngine();
             migrations.close();
             identities.close();
@@ -148,7 +148,9 @@ final class Term implements Runnable {
                 try {
                     round();
                 } finally {
-                    decider.evidence().setActivity(activity());
+                    decider.evidence()
+                            .setActivity(
+                                    activity(), book.topology().map(Topology::primary).orElse(""));
                 }
                 news = decider.evidence().await(news, tick());
             } catch (StepGuard.LeadershipLost e) {

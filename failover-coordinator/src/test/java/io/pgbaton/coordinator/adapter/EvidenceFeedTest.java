@@ -154,7 +154,7 @@ class EvidenceFeedTest {
     void shouldPollAnIdleClusterLessOftenAndNotWakeItsDecider() throws InterruptedException {
         // Given
         reportPrimary(ProbeOutcome.ANSWERED);
-        feed.setActivity(EvidenceFeed.Activity.IDLE);
+        feed.setActivity(EvidenceFeed.Activity.IDLE, "pg1");
         long news = feed.await(-1, Duration.ZERO);
 
         // When
@@ -173,7 +173,7 @@ class EvidenceFeedTest {
     void shouldEndIdlenessWithTheFirstFailedProbe() throws InterruptedException {
         // Given
         reportPrimary(ProbeOutcome.ANSWERED);
-        feed.setActivity(EvidenceFeed.Activity.IDLE);
+        feed.setActivity(EvidenceFeed.Activity.IDLE, "pg1");
         long news = feed.await(-1, Duration.ZERO);
 
         // When

@@ -25,7 +25,7 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
     private static final Duration LEAST = Duration.ofMillis(10);
 
-    private static final Duration IDLE = Duration.ofMillis(1500);
+    private static final Duration IDLE = Duration.ofSeconds(2);
 
     public Cadence {
         interval = interval.compareTo(LEAST) < 0 ? LEAST : interval;
@@ -85,8 +85,8 @@ public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
     }
 
     /**
-     * Returns the next tick for a standby of an idle cluster. As many ticks are skipped as still
-     * leave its latest observation valid for a decider.
+     * Returns the next tick at which a node's state is read in an idle cluster. As many ticks are
+     * skipped as still leave its latest observation valid for a decider.
      */
     public long nextIdleTick(long nanos) {
         long step = interval.toNanos();

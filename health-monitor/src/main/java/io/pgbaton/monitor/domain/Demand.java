@@ -1,8 +1,10 @@
 package io.pgbaton.monitor.domain;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,24 @@ public final class Demand {
                         polledBy.put(cluster, coordinator);
                     }
                 });
+    }
+
+    /**
+     * Returns the clusters that a coordinator decides or names as busy, or null if they are not
+     * known.
+     */
+    public @Nullable List<String> clustersOf(String coordinator, Set<String> busy) {
+        if (!quorum || busy.contains(ALL) || !deciders.containsValue(coordinator)) {
+            return null;
+        }
+        Set<String> clusters = new TreeSet<>(busy);
+        deciders.forEach(
+                (cluster, decider) -> {
+                    if (decider.equals(coordinator)) {
+                        clusters.add(cluster);
+                    }
+                });
+        return List.copyOf(clusters);
     }
 
     /** Records that this monitor has observed a change or a failure in a cluster. */

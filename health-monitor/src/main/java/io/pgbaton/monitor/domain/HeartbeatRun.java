@@ -55,6 +55,12 @@ public record HeartbeatRun(
         return new HeartbeatRun(node, epoch, outcome, since, endedNanos, issued, result);
     }
 
+    /** Returns whether the latest heartbeat has failed, or the next one is overdue by 250 ms. */
+    public boolean isLate(Duration interval, long nanos) {
+        return outcome != HeartbeatOutcome.COMMITTED
+                || nanos - lastNanos > interval.plusMillis(250).toNanos();
+    }
+
     /** Returns this run as it is reported in an observation, or null if it is stale. */
     public NodeObserved.@Nullable Heartbeat seen(long nanos) {
         return nanos - lastNanos > STALE.toNanos()

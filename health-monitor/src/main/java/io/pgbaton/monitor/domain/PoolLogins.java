@@ -67,7 +67,7 @@ public record PoolLogins(
                             failed.detail(),
                             worked);
             case ProbeResult.NotProbed not -> new PoolLogins(null, true, not.trouble(), worked);
-            case ProbeResult.Answered answered -> this;
+            case ProbeResult.Answered _, ProbeResult.Unchanged _ -> this;
         };
     }
 

@@ -38,6 +38,14 @@ public sealed interface ProbeResult {
     }
 
     /**
+     * The node answered a ping, and neither its role nor its configuration has changed. Its state
+     * was not read, so there is nothing to report.
+     *
+     * @param latency how long the ping took, without the monitor's own stalls
+     */
+    record Unchanged(Duration latency) implements ProbeResult {}
+
+    /**
      * The probe was attempted, but the node did not return its state.
      *
      * @param detail the error message, with the SQLSTATE if the server sent one

@@ -134,8 +134,8 @@ class CadenceTest {
         Duration gap = Duration.ofMillis(50);
 
         assertThat(new Cadence(Duration.ofMillis(250), gap, Duration.ZERO).nextIdleTick(1))
-                .isEqualTo(1_500_000_000L);
-        assertThat(new Cadence(Duration.ofMillis(400), gap, Duration.ZERO).nextIdleTick(1))
-                .isEqualTo(1_200_000_000L);
+                .isEqualTo(2_000_000_000L);
+        assertThat(new Cadence(Duration.ofMillis(300), gap, Duration.ZERO).nextIdleTick(1))
+                .isEqualTo(1_800_000_000L);
     }
 }

@@ -96,7 +96,11 @@ public record Evidence(
                 .filter(s -> s.fresh() && s.answered())
                 .min(
                         Comparator.comparingDouble(
-                                s -> s.age().toNanos() / 1e6 + s.seen().latencyMillis()));
+                                s ->
+                                        s.age().toNanos() / 1e6
+                                                + s.seen().latencyMillis()
+                                                + Objects.requireNonNullElse(
+                                                        s.seen().stateAgeMillis(), 0L)));
     }
 
     /**

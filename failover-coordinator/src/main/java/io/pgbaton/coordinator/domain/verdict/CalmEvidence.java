@@ -21,10 +21,17 @@ public final class CalmEvidence {
 
     public static final Duration VALIDITY = Duration.ofSeconds(4);
 
+    /** How long a standby must have been unreachable before that is no longer news. */
+    private static final Duration DOWN = Duration.ofSeconds(15);
+
     private CalmEvidence() {}
 
-    /** Returns the evidence with the longer validity, or empty if it is not calm. */
-    public static Optional<Evidence> of(Evidence evidence) {
+    /**
+     * Returns the evidence with the longer validity, or empty if it is not calm.
+     *
+     * @param primary the node that the decider last found to be a healthy primary
+     */
+    public static Optional<Evidence> of(Evidence evidence, String primary) {
         Map<String, Map<String, AgedObservation>> byNode = new HashMap<>();
         Set<String> primaries = new HashSet<>();
         for (var node : evidence.byNode().entrySet()) {
@@ -34,7 +41,9 @@ public final class CalmEvidence {
                 AgedObservation longer =
                         new AgedObservation(seen, vantage.getValue().age(), VALIDITY);
                 byVantage.put(vantage.getKey(), longer);
-                if (!longer.fresh()) {
+                if (!longer.fresh()
+                        || (!node.getKey().equals(primary)
+                                && longer.missedFor().compareTo(DOWN) >= 0)) {
                     continue;
                 }
                 NodeState state = seen.state();
@@ -50,7 +59,9 @@ public final class CalmEvidence {
             }
             byNode.put(node.getKey(), byVantage);
         }
-        return primaries.size() == 1 ? Optional.of(new Evidence(byNode)) : Optional.empty();
+        return primaries.equals(Set.of(primary))
+                ? Optional.of(new Evidence(byNode))
+                : Optional.empty();
     }
 
     private static boolean isStreaming(NodeState standby) {

@@ -18,13 +18,27 @@ class CalmEvidenceTest {
             new EvidenceBuilder().answered("pg1", "a", "b", "c").streaming("pg2", "pg3");
 
     @Test
-    void shouldBeValidForThreeSeconds() {
+    void shouldBeValidForFourSeconds() {
         healthy.aged("pg2", Duration.ofMillis(4000)).aged("pg3", Duration.ofMillis(4001));
 
-        Evidence calm = CalmEvidence.of(healthy.evidence()).orElseThrow();
+        Evidence calm = CalmEvidence.of(healthy.evidence(), "pg1").orElseThrow();
 
         assertThat(calm.state("pg2")).isPresent();
         assertThat(calm.state("pg3")).isEmpty();
+    }
+
+    @Test
+    void shouldBeCalmAgainWhileAStandbyStaysDown() {
+        healthy.silent("pg3", 15_000, "a", "b", "c");
+
+        assertThat(CalmEvidence.of(healthy.evidence(), "pg1")).isPresent();
+    }
+
+    @Test
+    void shouldNotBeCalmWhileThePrimaryIsDownAndAnotherNodeAcceptsWrites() {
+        healthy.silent("pg3", 15_000, "a", "b", "c");
+
+        assertThat(CalmEvidence.of(healthy.evidence(), "pg3")).isEmpty();
     }
 
     static Stream<UnaryOperator<EvidenceBuilder>> signsOfFailure() {
@@ -32,7 +46,8 @@ class CalmEvidenceTest {
                 seen -> seen.refused("pg1", 1, 0, "a"),
                 seen -> seen.silent("pg1", 0, "c"),
                 seen -> seen.restarting("pg1", 0, "b"),
-                seen -> seen.silent("pg3", 0, "a"),
+                seen -> seen.silent("pg1", 60_000, "c"),
+                seen -> seen.silent("pg3", 14_000, "a"),
                 seen -> seen.state("pg2", EvidenceBuilder.standby(null, null), "a"),
                 seen -> seen.state("pg2", EvidenceBuilder.standby("streaming", 2001L), "a"),
                 seen -> seen.heartbeats("pg1", HeartbeatOutcome.UNANSWERED, 0, "b"),
@@ -42,6 +57,6 @@ class CalmEvidenceTest {
     @ParameterizedTest
     @MethodSource("signsOfFailure")
     void shouldEndWithOneSignOfAFailure(UnaryOperator<EvidenceBuilder> sign) {
-        assertThat(CalmEvidence.of(sign.apply(healthy).evidence())).isEmpty();
+        assertThat(CalmEvidence.of(sign.apply(healthy).evidence(), "pg1")).isEmpty();
     }
 }

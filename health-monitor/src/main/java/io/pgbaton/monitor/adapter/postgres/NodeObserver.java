@@ -93,18 +93,29 @@ public final class NodeObserver implements AutoCloseable {
         this.onNews = onNews;
     }
 
+    /** What a probe does. */
+    public enum Kind {
+        /** Pings a primary, and reads its state only if its role or configuration has changed. */
+        PING,
+        /** Reads the node's state. */
+        STATE,
+        /**
+         * Reads the node's state over a new connection, beside any unanswered ones. On those, TCP's
+         * retransmission backoff can outlast an outage.
+         */
+        DECIDING
+    }
+
     /**
      * Probes the node once, or continues to wait for an earlier probe's answer.
      *
      * @param timeout how long to wait for each response of the node, not counting the monitor's own
      *     stalls
-     * @param deciding whether to try a new connection beside any unanswered ones, on which TCP's
-     *     retransmission backoff can outlast an outage
      */
-    public ProbeResult probe(Duration timeout, boolean deciding) {
+    public ProbeResult probe(Duration timeout, Kind kind) {
         probing = true;
         try {
-            return await(timeout, deciding);
+            return await(timeout, kind);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new ProbeResult.Failed(
@@ -118,12 +129,12 @@ public final class NodeObserver implements AutoCloseable {
         }
     }
 
-    private ProbeResult await(Duration timeout, boolean deciding) throws InterruptedException {
+    private ProbeResult await(Duration timeout, Kind kind) throws InterruptedException {
         long began = clock.awakeNanos();
         ProbeAttempt own = null;
         while (true) {
-            if (own == null && ended.isEmpty() && (deciding || isAttemptDue())) {
-                own = begin(deciding ? login : login.resumable("probe"));
+            if (own == null && ended.isEmpty() && (kind == Kind.DECIDING || isAttemptDue())) {
+                own = begin(kind);
             }
             long progress =
                     pending.stream().mapToLong(ProbeAttempt::progressAt).reduce(began, Math::max);
@@ -164,19 +175,20 @@ public final class NodeObserver implements AutoCloseable {
                 .allMatch(attempt -> !attempt.needsLogin() && attempt.progressAt() <= overdue);
     }
 
-    private ProbeAttempt begin(Login login) {
+    private ProbeAttempt begin(Kind kind) {
+        Login used = kind == Kind.DECIDING ? login : login.resumable("probe");
         ProbeAttempt attempt =
-                new ProbeAttempt(kept, () -> connect(login), clock, limits.statement());
+                new ProbeAttempt(kept, () -> connect(used), clock, limits.statement());
         kept = null;
         pending.add(attempt);
-        background.start(() -> run(attempt));
+        background.start(() -> run(attempt, kind == Kind.PING));
         return attempt;
     }
 
-    private void run(ProbeAttempt attempt) {
+    private void run(ProbeAttempt attempt, boolean ping) {
         ProbeResult result;
         try {
-            result = attempt.run();
+            result = attempt.run(ping);
         } catch (RuntimeException e) {
             attempt.abandon();
             result = new ProbeResult.NotProbed("the probe failed with " + e);

@@ -51,10 +51,13 @@ final class ProbeAttempt {
         this.progressAt = clock.awakeNanos();
     }
 
-    ProbeResult run() {
+    /**
+     * @param ping whether a ping suffices, if the established connection shows no change
+     */
+    ProbeResult run(boolean ping) {
         for (int dial = 1; ; dial++) {
             try {
-                return ask(open());
+                return ask(open(), ping);
             } catch (NodeException e) {
                 if (e.kind() != Kind.SQL) {
                     abort();
@@ -67,8 +70,15 @@ final class ProbeAttempt {
         }
     }
 
-    private ProbeResult ask(ProbeConnection open) throws NodeException {
+    private ProbeResult ask(ProbeConnection open, boolean ping) throws NodeException {
         Duration limit = needsLogin ? statementLimit : ESTABLISHED_LIMIT;
+        if (ping && !needsLogin) {
+            ProbeResult unchanged = open.ping(limit, this::recordProgress);
+            if (unchanged != null) {
+                return unchanged;
+            }
+            recordProgress();
+        }
         while (true) {
             ProbeResult.Answered answer = open.ask(limit, this::recordProgress);
             if (answer.latency().compareTo(statementLimit) <= 0) {

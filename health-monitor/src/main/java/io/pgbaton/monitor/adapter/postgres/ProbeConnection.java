@@ -9,6 +9,7 @@ import io.pgbaton.monitor.adapter.postgres.ProbeQuery.Readable;
 import io.pgbaton.monitor.domain.Clock;
 import io.pgbaton.monitor.domain.ProbeResult;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A session on which a node is probed. Used by one thread at a time. */
@@ -35,6 +36,24 @@ final class ProbeConnection {
 
     Session session() {
         return session;
+    }
+
+    /**
+     * Pings a primary, and returns null if it is no longer one or has reloaded its configuration.
+     *
+     * @param timeout the time after which an unanswered statement closes the session
+     */
+    ProbeResult.@Nullable Unchanged ping(Duration timeout, Runnable onProgress)
+            throws NodeException {
+        long sent = clock.awakeNanos();
+        Rows rows =
+                session.query(
+                        prepared.prepare(session, ProbeQuery.PING, timeout, onProgress), timeout);
+        return "f".equals(rows.get(0, "recovering"))
+                        && Objects.equals(loaded, NodeStateReader.configurationLoadTime(rows))
+                ? new ProbeResult.Unchanged(
+                        Duration.ofNanos(Math.max(0, clock.awakeNanos() - sent)))
+                : null;
     }
 
     /**

@@ -75,6 +75,10 @@ final class ProbeQuery {
             (select json_object_agg(vantage, (extract(epoch from at) * 1000)::bigint)::text \
             from pgbaton.heartbeat) as heartbeats""";
 
+    /** The query of a ping, which shows a change of role and a reload. */
+    static final String PING =
+            "select pg_is_in_recovery() as recovering, pg_conf_load_time()::text as loaded";
+
     private ProbeQuery() {}
 
     /**

@@ -63,9 +63,9 @@ class NodeObserverTest {
         // Given
         connects.addAll(List.of("well", Kind.REFUSED));
         queries.addAll(List.of(primary(false), Kind.BROKEN));
-        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // When
-        ProbeResult second = observer.probe(TIMEOUT, false);
+        ProbeResult second = observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // Then
         assertThat(outcome(second)).isEqualTo(ProbeOutcome.REFUSED);
     }
@@ -76,7 +76,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well", Kind.BROKEN, "well"));
         queries.addAll(List.of(Kind.BROKEN, Kind.BROKEN));
         // When
-        ProbeResult result = observer.probe(TIMEOUT, false);
+        ProbeResult result = observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -87,7 +87,7 @@ class NodeObserverTest {
         connects.addAll(List.of("well"));
         queries.addAll(List.of(Kind.SILENT));
         // When
-        ProbeResult result = observer.probe(TIMEOUT, false);
+        ProbeResult result = observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.SILENT);
     }
@@ -98,10 +98,10 @@ class NodeObserverTest {
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), primary(true)));
         // When
-        observer.probe(TIMEOUT, false);
-        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         time.runUntil(Duration.ofMillis(250).toNanos(), () -> false);
-        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // Then
         assertThat(asked.get(0)).doesNotContain("pg_file_settings where", "from pgbaton.heartbeat");
         assertThat(asked.get(1)).contains("pg_file_settings where", "from pgbaton.heartbeat");
@@ -115,7 +115,7 @@ class NodeObserverTest {
         queries.addAll(List.of(primary(false), primary(false), Kind.BROKEN, primary(false)));
         // When
         for (int probe = 0; probe < 3; probe++) {
-            observer.probe(TIMEOUT, false);
+            observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         }
         // Then
         assertThat(preparations).isEqualTo(3);
@@ -126,10 +126,10 @@ class NodeObserverTest {
         // Given
         connects.add("well");
         queries.addAll(List.of(primary(true), primary(true), Kind.SQL, primary(false)));
-        observer.probe(TIMEOUT, false);
-        observer.probe(TIMEOUT, false);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
+        observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // When
-        ProbeResult result = observer.probe(TIMEOUT, false);
+        ProbeResult result = observer.probe(TIMEOUT, NodeObserver.Kind.STATE);
         // Then
         assertThat(outcome(result)).isEqualTo(ProbeOutcome.ANSWERED);
         assertThat(asked.getLast()).doesNotContain("pgbaton.heartbeat");
@@ -141,7 +141,8 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(primary(false));
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT, false)).state();
+        NodeState state =
+                ((ProbeResult.Answered) observer.probe(TIMEOUT, NodeObserver.Kind.STATE)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(26);
         assertThat(state.inRecovery()).isFalse();
@@ -156,7 +157,8 @@ class NodeObserverTest {
         connects.add("well");
         queries.add(standby());
         // When
-        NodeState state = ((ProbeResult.Answered) observer.probe(TIMEOUT, false)).state();
+        NodeState state =
+                ((ProbeResult.Answered) observer.probe(TIMEOUT, NodeObserver.Kind.STATE)).state();
         // Then
         assertThat(state.timeline()).isEqualTo(3);
         assertThat(state.receiver())

@@ -52,6 +52,8 @@ public final class MonitorClient implements AutoCloseable {
      * @param at the monitor's wall-clock time; null if it did not report one
      * @param news the monitor's count of the changes that it has observed; null if it did not
      *     report one
+     * @param sequence identifies this response in the next poll; null unless it answers a poll, or
+     *     if the monitor always sends all observations
      * @param overloaded whether the monitor gets too little CPU time to report timeouts; null if it
      *     does not measure that
      * @param clusters the clusters to which the response is limited; null if it has all
@@ -61,6 +63,7 @@ public final class MonitorClient implements AutoCloseable {
     public record Answer(
             @Nullable Instant at,
             @Nullable Long news,
+            @Nullable Long sequence,
             @Nullable Boolean overloaded,
             @Nullable List<String> clusters,
             List<NodeObserved> nodes,
@@ -86,14 +89,20 @@ public final class MonitorClient implements AutoCloseable {
     /**
      * Asynchronously requests a monitor's current observations. An invalid address fails the future
      * like any other error.
+     *
+     * @param since the sequence of the previous response, whose observations of idle clusters need
+     *     not be repeated; 0 if there is none
      */
-    public CompletableFuture<Answer> fetch(String address, Duration timeout, Poller poller) {
+    public CompletableFuture<Answer> fetch(
+            String address, Duration timeout, Poller poller, long since) {
         List<String> busy = poller.busy().size() > MOST_BUSY ? List.of("*") : poller.busy();
         return get(
                 address,
                 timeout,
                 Stream.concat(
-                                Stream.of(parameter("coordinator", poller.coordinator())),
+                                Stream.of(
+                                        parameter("coordinator", poller.coordinator()),
+                                        "since=" + since),
                                 busy.stream().map(cluster -> parameter("busy", cluster)))
                         .toArray(String[]::new));
     }
