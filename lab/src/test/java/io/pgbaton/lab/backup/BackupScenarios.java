@@ -296,6 +296,31 @@ abstract class BackupScenarios {
                 .hasMessageContaining("restore point \"misspelled\" is not in the archived WAL");
     }
 
+    /**
+     * The playbook and the operator run this command for a cluster that has the same repository.
+     */
+    @Test
+    @Tag("long-backup")
+    @Order(24)
+    void shouldNotTakeOverAnArchiveThatIsStillGrowing() {
+        // Given
+        Lab lab = lab();
+        Path copy = new MarkerRows(lab).folder().resolveSibling("successor");
+
+        // When
+        String told =
+                refused(
+                        lab,
+                        "pod-restore",
+                        "--file=" + LabClusterFile.write(lab, "0s"),
+                        "--to=" + copy,
+                        "--continue-archive");
+
+        // Then
+        assertThat(told).contains("the repository is still in use");
+        assertThat(copy).doesNotExist();
+    }
+
     private static String restoreWithoutEtcd(Lab lab, String option, String target) {
         List<String> words = new ArrayList<>(lab.command().words());
         words.addAll(
