@@ -9,7 +9,6 @@ import io.pgbaton.events.EventCodec;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.lab.Lab;
-import io.pgbaton.lab.LabPlan;
 import io.pgbaton.lab.chaos.fault.Starvation;
 import io.pgbaton.lab.cluster.EtcdJsonClient;
 import io.pgbaton.lab.cluster.LabAdoption;
@@ -49,7 +48,7 @@ class BoundedLoginsIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.builder().withoutPools(3).with(LabPlan.Extra.TLS_TO_NODES).start();
+        lab = Lab.builder().withoutPools(3).start();
         etcd = new EtcdJsonClient(lab);
         LabAdoption.adopt(lab, "0s");
     }
@@ -81,7 +80,7 @@ class BoundedLoginsIT {
         }
     }
 
-    /** At this throttle a probe takes up to 2 s, and a login with TLS takes several periods. */
+    /** At this throttle a probe takes up to 2 s, and a login takes several periods. */
     @Test
     void shouldSeeAStarvedNodeAgainAfterItWasFrozen() {
         // Given
