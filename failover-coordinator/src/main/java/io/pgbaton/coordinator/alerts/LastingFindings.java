@@ -28,8 +28,11 @@ final class LastingFindings {
 
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
-    /** The most that one check adds to a finding's duration, however long ago the last one was. */
-    private static final Duration LONGEST_STEP = AGAIN.multipliedBy(2);
+    /**
+     * The most that one check adds to a finding's duration, however long ago the last one was. It
+     * exceeds the time between the rounds of an idle cluster.
+     */
+    private static final Duration LONGEST_STEP = Duration.ofSeconds(4);
 
     private final Store store;
     private final RecoveryContext context;

@@ -47,6 +47,10 @@ final class Term implements Runnable {
     private static final Duration TICK = Duration.ofMillis(50);
     private static final Duration CALM_TICK = Duration.ofMillis(250);
     private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+    private static final Duration SLEEPING_TICK = Duration.ofSeconds(3);
+
+    /** How long nothing must have changed before only long delays can still be running. */
+    private static final Duration SLEEP_AFTER = Duration.ofSeconds(30);
 
     /** How long a new term waits for the monitors' observations before its first verdict. */
     private static final Duration FIRST_SIGHT = Duration.ofMillis(200);
@@ -74,6 +78,7 @@ final class Term implements Runnable {
     private long warmAt = System.nanoTime();
     private final long sightedBy = System.nanoTime() + FIRST_SIGHT.toNanos();
     private boolean calm;
+    private long changedAt = System.nanoTime();
 
     Term(DeciderContext given, LeaderGuard fence, Lease lease) {
         this.identities = new IdentityWatch(given, fence, System::nanoTime);
@@ -103,6 +108,7 @@ final class Term implements Runnable {
     /** Ends the term. No new work is started. */
     void end() {
         ended = true;
+        decider.evidence().wake();
     }
 
     @Override
@@ -152,7 +158,11 @@ final class Term implements Runnable {
                             .setActivity(
                                     activity(), book.topology().map(Topology::primary).orElse(""));
                 }
-                news = decider.evidence().await(news, tick());
+                long known = news;
+                news = decider.evidence().await(known, tick());
+                if (news != known) {
+                    changedAt = System.nanoTime();
+                }
             } catch (StepGuard.LeadershipLost e) {
                 LOG.infof(
                         "step aborted, leadership may be lost cluster=%s cause=%s",
@@ -180,7 +190,10 @@ final class Term implements Runnable {
         if (!calm) {
             return awaitsEvidence() ? CALM_TICK : TICK;
         }
-        return decider.evidence().isIdle() ? IDLE_TICK : CALM_TICK;
+        if (!decider.evidence().isIdle()) {
+            return CALM_TICK;
+        }
+        return System.nanoTime() - changedAt < SLEEP_AFTER.toNanos() ? IDLE_TICK : SLEEPING_TICK;
     }
 
     /**
