@@ -121,6 +121,10 @@ public final class PgDialer implements NodeDialer {
             encrypted.add(address);
             return session;
         } catch (NodeException e) {
+            if (e.kind() == NodeException.Kind.SILENT) {
+                // The next call must not discard a slow login for another one without TLS.
+                encrypted.add(address);
+            }
             refused.addSuppressed(e);
             throw refused;
         }
