@@ -25,6 +25,7 @@
     <module>libs/check</module>
     <module>libs/measure</module>
     <module>libs/http</module>
+    <module>libs/kubernetes</module>
     <module>health-monitor</module>
     <module>failover-coordinator</module>
     <module>pool-configurator</module>
@@ -161,6 +162,11 @@
       <dependency>
         <groupId>io.pgbaton</groupId>
         <artifactId>pgbaton-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pgbaton</groupId>
+        <artifactId>pgbaton-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

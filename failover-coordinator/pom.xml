@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.pgbaton</groupId>
       <artifactId>pgbaton-http</artifactId>
     </dependency>
     <dependency>

@@ -25,6 +25,10 @@
       <artifactId>pgbaton-operations</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.pgbaton</groupId>
+      <artifactId>pgbaton-kubernetes</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
     </dependency>

@@ -34,16 +34,6 @@
       <artifactId>kafka-clients</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-client</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-httpclient-vertx</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>io.pgbaton</groupId>
       <artifactId>pgbaton-cluster</artifactId>
       <type>test-jar</type>

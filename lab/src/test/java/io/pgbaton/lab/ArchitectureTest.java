@@ -233,8 +233,7 @@ class ArchitectureTest {
                             "io.pgbaton.pools.reconcile..",
                             "io.pgbaton.monitor.adapter..")
                     .and()
-                    .resideOutsideOfPackages(
-                            "io.pgbaton.connect.postgres..", "io.pgbaton.connect.kubernetes..")
+                    .resideOutsideOfPackage("io.pgbaton.connect.postgres..")
                     .and()
                     .haveNameNotMatching(
                             "io\\.pgbaton\\.cli\\..*(LiveServices|NodeQueries)(\\$.*)?")

@@ -1,4 +1,4 @@
-package io.pgbaton.connect.kubernetes;
+package io.pgbaton.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,15 +1,14 @@
-package io.pgbaton.coordinator;
+package io.pgbaton.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.pgbaton.connect.kubernetes.KubernetesClients;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Provides the Kubernetes client, which is created only if the nodes are pods. */
+/** Replaces the default Kubernetes client of Quarkus. It is created when it is first needed. */
 @ApplicationScoped
 class KubernetesClientProducer {
 

@@ -1,4 +1,4 @@
-package io.pgbaton.connect.kubernetes;
+package io.pgbaton.kubernetes;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,7 +21,7 @@ import java.net.URI;
  * each watch after 30 s, and a connection that has been silent for 40 s is closed. The library then
  * resumes the watch at its last resource version.
  */
-public final class KubernetesClients {
+final class KubernetesClients {
 
     private static final int WATCH_SECONDS = 30;
     private static final int SILENT_SECONDS = 40;
@@ -32,7 +32,7 @@ public final class KubernetesClients {
     private KubernetesClients() {}
 
     /** Creates a client that uses the event loops of a Vert.x instance, without owning it. */
-    public static KubernetesClient create(
+    static KubernetesClient create(
             Vertx vertx, KubernetesSerialization serialization, Config config) {
         return create(vertx, serialization, config, SILENT_SECONDS);
     }
