@@ -48,7 +48,7 @@ class BoundedLoginsIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.builder().withoutPools(3).start();
+        lab = Lab.builder().withoutPools(3).coordinators(2).start();
         etcd = new EtcdJsonClient(lab);
         LabAdoption.adopt(lab, "0s");
     }
