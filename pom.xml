@@ -477,7 +477,7 @@
         <quarkus.native.march>compatibility</quarkus.native.march>
         <!-- A native executable's TLS groups are fixed at build time, and the JDK's default is an expensive post-quantum key exchange.
              By default its heap would grow with the machine's memory. The limit is twice the JVMs', because references are not compressed. -->
-        <quarkus.native.additional-build-args>-J-Djdk.tls.namedGroups=x25519\,secp256r1\,secp384r1\,secp521r1,-R:MaxHeapSize=256m,-R:MaxNewSize=12m,-R:+ExitOnOutOfMemoryError</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-J-Djdk.tls.namedGroups=x25519\,secp256r1\,secp384r1\,secp521r1,-R:MaxHeapSize=256m,-R:MaxNewSize=12m</quarkus.native.additional-build-args>
         <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
       </properties>
     </profile>
