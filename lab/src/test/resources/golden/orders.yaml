@@ -842,7 +842,7 @@ data:
     max_slot_wal_keep_size = 5120MB
     max_wal_senders = 20
     max_replication_slots = 10
-    wal_retrieve_retry_interval = 100ms
+    wal_retrieve_retry_interval = 1s
     shared_preload_libraries = 'libpqwalreceiver'
     wal_receiver_timeout = 3s
     tcp_keepalives_idle = 30

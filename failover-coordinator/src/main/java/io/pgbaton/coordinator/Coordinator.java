@@ -33,6 +33,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderElection;
+import io.pgbaton.coordinator.decider.Turns;
 import io.pgbaton.coordinator.kubernetes.KubernetesPods;
 import io.pgbaton.coordinator.kubernetes.PodDirectory;
 import io.pgbaton.coordinator.recovery.Timing;
@@ -81,6 +82,7 @@ public class Coordinator {
     private final Map<String, PoolFeed> pools = new ConcurrentHashMap<>();
 
     private final RoutineLogins routineLogins = new RoutineLogins(AlertClock.of(System::nanoTime));
+    private final Turns turns = new Turns(System::nanoTime);
     private final String instance;
     private final String address;
     private final Timing timing;
@@ -285,10 +287,17 @@ public class Coordinator {
     private MonitorClient.Poller poller(String vantage) {
         List<String> decided = decidedClusters();
         if (decided.stream().anyMatch(cluster -> evidence(cluster).isUnresponsive(vantage))) {
-            return new MonitorClient.Poller("", List.of());
+            return new MonitorClient.Poller("", List.of(), false);
         }
+        List<String> waiting = turns.waiting();
         return new MonitorClient.Poller(
-                instance, decided.stream().filter(cluster -> !evidence(cluster).isIdle()).toList());
+                instance,
+                decided.stream()
+                        .filter(
+                                cluster ->
+                                        !evidence(cluster).isIdle() && !waiting.contains(cluster))
+                        .toList(),
+                !waiting.isEmpty());
     }
 
     private boolean names(String cluster, String vantage) {
@@ -300,6 +309,11 @@ public class Coordinator {
 
     private void answered(
             String vantage, @Nullable Instant clock, long askedNanos, MonitorClient.Answer answer) {
+        // The clock of a poll's response is withheld if the response was late.
+        if (Boolean.TRUE.equals(answer.overloaded())
+                || (answer.sequence() != null && clock == null)) {
+            turns.recordSlow(vantage);
+        }
         answer.pools().forEach(pool -> pools(pool.cluster()).add(pool));
         Map<String, List<NodeObserved>> byCluster =
                 answer.nodes().stream().collect(Collectors.groupingBy(NodeObserved::cluster));
@@ -356,7 +370,7 @@ public class Coordinator {
                 cluster -> {
                     recoveries.addCluster(cluster);
                     return new DeciderElection(
-                            context(cluster, pods.open(spec)), instance, address);
+                            context(cluster, pods.open(spec)), turns, instance, address);
                 });
         // Wake the decider: the change may be an operator's request.
         evidence(view.name()).wake();

@@ -119,8 +119,8 @@ class MonitorService {
                 config.vantage().orElse(""), clock.now(), isOverloaded(), coordinator, busy, known);
     }
 
-    void recordPoll(String coordinator, Set<String> busy) {
-        observations.demand().recordPoll(coordinator, busy, clock.nanos());
+    void recordPoll(String coordinator, Set<String> busy, boolean turns) {
+        observations.demand().recordPoll(coordinator, busy, turns, clock.nanos());
     }
 
     /**

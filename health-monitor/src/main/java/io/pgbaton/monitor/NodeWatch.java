@@ -43,6 +43,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private @Nullable Duration answerLatency;
     private SlowestAnswer slowest = SlowestAnswer.NONE;
     private boolean wasIdle;
+    private boolean wasAwaitingTurn;
     private boolean wasHeartbeatLate;
 
     /** The state that pings confirm, or null if the next probe must read the state. */
@@ -122,6 +123,9 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     public long run() {
         long started = context.clock().nanos();
         OutcomeRun before = run;
+        if (awaitsTurn(before, started)) {
+            return cadence.nextTick(started);
+        }
         boolean deciding = deadline.isDecidingProbe(before, started);
         if (deciding || cadence.probesOthersBefore(before)) {
             probeOtherNodes();
@@ -156,6 +160,23 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
                             evidence,
                             new ProbeTimes(started, ended, timeout));
         };
+    }
+
+    /**
+     * Returns whether this probe of a failed primary is skipped, because the cluster waits for its
+     * turn. When the turn comes, this probes the standbys too.
+     */
+    private boolean awaitsTurn(@Nullable OutcomeRun before, long now) {
+        if (before == null || before.outcome() == ProbeOutcome.ANSWERED) {
+            wasAwaitingTurn = false;
+            return false;
+        }
+        boolean awaiting = context.observations().demand().awaitsTurn(cluster, now);
+        if (wasAwaitingTurn && !awaiting) {
+            probeOtherNodes();
+        }
+        wasAwaitingTurn = awaiting;
+        return awaiting && before.count() > 1 && now < cadence.nextIdleTick(before.lastNanos());
     }
 
     /**

@@ -36,6 +36,7 @@ public class ObservationsResource {
      * @param changed whether a response that has waited is limited to the clusters that changed
      * @param coordinator the name of the coordinator that polls
      * @param busy those of that coordinator's clusters that are not idle
+     * @param turns whether its other clusters wait for their turn
      * @param since the {@code sequence} of that coordinator's previous response, or 0; if given,
      *     the response may be limited to its clusters, and omit what it has of the idle ones
      */
@@ -48,9 +49,10 @@ public class ObservationsResource {
             @QueryParam("changed") boolean changed,
             @QueryParam("coordinator") @Nullable String coordinator,
             @QueryParam("busy") List<String> busy,
+            @QueryParam("turns") boolean turns,
             @QueryParam("since") @Nullable Long since) {
         if (coordinator != null) {
-            monitor.recordPoll(coordinator, Set.copyOf(busy));
+            monitor.recordPoll(coordinator, Set.copyOf(busy), turns);
             if (since != null) {
                 return CompletableFuture.completedFuture(
                         json(monitor.storedSince(coordinator, Set.copyOf(busy), since)));

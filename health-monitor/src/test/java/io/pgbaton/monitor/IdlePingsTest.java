@@ -1,5 +1,7 @@
 package io.pgbaton.monitor;
 
+import java.util.Set;
+import io.pgbaton.monitor.domain.Demand;
 import static io.pgbaton.monitor.SimulatedVantage.FOREVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,6 +64,33 @@ class IdlePingsTest {
         // When, Then
         assertThat(vantage.reportedAt()).isEmpty();
         assertThat(vantage.latest().outcome()).isEqualTo(ProbeOutcome.ANSWERED);
+    }
+
+    @Example
+    void shouldProbeADeadPrimaryRarelyUntilItsClustersTurnComes() {
+        // Given
+        SimulatedVantage vantage = new SimulatedVantage("a", 3000).idleAfter(IDLE);
+        Demand demand = vantage.observations.demand();
+        vantage.refusesFrom = IDLE;
+        vantage.runUntil(IDLE + 1000);
+
+        // When
+        demand.recordPoll("coordinator", Set.of("carts"), true, vantage.time.nanos());
+        int logins = vantage.logins;
+        vantage.runUntil(IDLE + 5000);
+
+        // Then
+        assertThat(vantage.logins - logins).isEqualTo(2);
+
+        // When
+        long turn = vantage.time.millis();
+        demand.recordPoll("coordinator", Set.of("orders"), true, vantage.time.nanos());
+        logins = vantage.logins;
+        vantage.runUntil(turn + 1000);
+
+        // Then
+        assertThat(vantage.logins - logins).isEqualTo(4);
+        assertThat(vantage.standbysProbedAt).isGreaterThanOrEqualTo(turn);
     }
 
     @Example

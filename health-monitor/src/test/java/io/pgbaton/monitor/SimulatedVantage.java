@@ -114,7 +114,7 @@ final class SimulatedVantage implements NodeWatch.Neighbours {
     /** Makes the cluster idle, as after its decider's poll, and runs the watch until it pings. */
     SimulatedVantage idleAfter(long millis) {
         observations.demand().setDecider("orders", "coordinator");
-        observations.demand().recordPoll("coordinator", Set.of(), 0);
+        observations.demand().recordPoll("coordinator", Set.of(), false, 0);
         runUntil(millis);
         return this;
     }

@@ -6,6 +6,7 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.alerts.AlertClock;
@@ -45,7 +46,7 @@ public final class RoundReporter implements AutoCloseable {
     /** Publishes and stores a verdict on the primary, and updates the suspicion. */
     public void publishVerdict(Topology topology, Judgement judgement) {
         publisher.tell(topology, judgement);
-        suspicion.update(topology, judgement.refusing());
+        suspicion.update(topology, judgement);
         recorder.update(topology, judgement);
     }
 

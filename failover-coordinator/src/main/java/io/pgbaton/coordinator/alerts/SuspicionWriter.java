@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.alerts;
 
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Lease;
@@ -8,6 +10,7 @@ import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,7 +34,7 @@ final class SuspicionWriter implements AutoCloseable {
     private final Lease lease;
     private final ExecutorService beside =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("suspicion").factory());
-    private Map<String, Instant> known = Map.of();
+    private final Map<String, Instant> known = new HashMap<>();
     private boolean asked;
 
     /** Whether the last requested write may have failed. Accessed from any thread. */
@@ -54,11 +57,16 @@ final class SuspicionWriter implements AutoCloseable {
      * Updates the suspicion to match the vantages whose connections are currently refused. Does not
      * block.
      */
-    void update(Topology topology, Map<String, Instant> refusing) {
+    void update(Topology topology, Judgement judgement) {
+        Map<String, Instant> refusing = judgement.refusing();
+        // Late observations do not clear a suspicion, or the pools would pause again and again.
+        if (refusing.isEmpty() && judgement.verdict() instanceof Verdict.Inconclusive) {
+            return;
+        }
         boolean newRun = !known.entrySet().containsAll(refusing.entrySet());
         if (newRun || (failed && !refusing.isEmpty())) {
             failed = false;
-            known = Map.copyOf(refusing);
+            known.putAll(refusing);
             asked = true;
             put(
                     new Suspicion(
@@ -67,7 +75,7 @@ final class SuspicionWriter implements AutoCloseable {
                             context.clock().instant(),
                             refusing.keySet().stream().sorted().toList()));
         } else if (refusing.isEmpty()) {
-            known = Map.of();
+            known.clear();
             clear();
         }
     }

@@ -17,7 +17,7 @@ public final class DeciderElection implements AutoCloseable {
     private @Nullable Term term;
 
     /** Joins the election. */
-    public DeciderElection(DeciderContext decider, String instance, String address) {
+    public DeciderElection(DeciderContext decider, Turns turns, String instance, String address) {
         this.cluster = decider.cluster();
         this.election =
                 new LeaderElection(
@@ -30,7 +30,7 @@ public final class DeciderElection implements AutoCloseable {
                             @Override
                             public void onElected(LeaderGuard fence, Lease lease) {
                                 lease.onLost(decider.routineLogins()::suspend);
-                                begin(new Term(decider, fence, lease));
+                                begin(new Term(decider, fence, lease, turns));
                             }
 
                             @Override

@@ -60,6 +60,7 @@ final class Term implements Runnable {
 
     private final DeciderContext decider;
     private final Lease lease;
+    private final Turns turns;
     private final StepGuard guard;
     private final JournalStore book;
     private final WarmDialer warm;
@@ -78,9 +79,12 @@ final class Term implements Runnable {
     private long warmAt = System.nanoTime();
     private final long sightedBy = System.nanoTime() + FIRST_SIGHT.toNanos();
     private boolean calm;
+    private boolean waiting;
+    private long observedBy = System.nanoTime();
     private long changedAt = System.nanoTime();
 
-    Term(DeciderContext given, LeaderGuard fence, Lease lease) {
+    Term(DeciderContext given, LeaderGuard fence, Lease lease, Turns turns) {
+        this.turns = turns;
         this.identities = new IdentityWatch(given, fence, System::nanoTime);
         this.decider = given.withDialer(identities.dialer());
         this.lease = lease;
@@ -129,6 +133,7 @@ final class Term implements Runnable {
             // Whatever ended the term, release the lease so that another decider is elected
             // immediately.
             decider.evidence().setActivity(Activity.DISTURBED, "");
+            turns.release(decider.cluster());
             closeEngine();
             migrations.close();
             identities.close();
@@ -152,7 +157,10 @@ final class Term implements Runnable {
                     loaded = true;
                 }
                 try {
-                    round();
+                    waiting = !mayRun();
+                    if (!waiting) {
+                        round();
+                    }
                 } finally {
                     decider.evidence()
                             .setActivity(
@@ -186,9 +194,41 @@ final class Term implements Runnable {
         }
     }
 
+    /**
+     * Returns whether the next round may run now. Work that has begun, and work that has a deadline
+     * of its own, never waits for a turn.
+     */
+    private boolean mayRun() {
+        if (book.openJournal().isPresent()) {
+            return true;
+        }
+        ClusterView view = decider.view().orElse(null);
+        ClusterSpec spec = view == null ? null : view.spec();
+        Topology topology = book.topology().orElse(null);
+        if (view == null
+                || spec == null
+                || topology == null
+                || spec.engine() != ClusterSpec.Engine.STREAMING
+                || needsPromptEvidence(view)
+                || hasOperation(view)
+                || decider.evidence().isIdle()) {
+            turns.release(decider.cluster());
+            return true;
+        }
+        boolean failing =
+                decider.evidence().snapshot().of(topology.primary()).values().stream()
+                        .anyMatch(AgedObservation::hintsAtFailure);
+        if (!turns.claim(decider.cluster(), failing)) {
+            observedBy = System.nanoTime() + AgedObservation.FRESH.toNanos();
+            return false;
+        }
+        // The monitors learn of the turn only with the next poll.
+        return System.nanoTime() - observedBy >= 0 || !awaitsEvidence();
+    }
+
     private Duration tick() {
         if (!calm) {
-            return awaitsEvidence() ? CALM_TICK : TICK;
+            return waiting || awaitsEvidence() ? CALM_TICK : TICK;
         }
         if (!decider.evidence().isIdle()) {
             return CALM_TICK;
@@ -211,21 +251,27 @@ final class Term implements Runnable {
                         .noneMatch(AgedObservation::fresh);
     }
 
+    private Activity activity() {
+        ClusterView view = decider.view().orElse(null);
+        if (!calm || view == null || needsPromptEvidence(view)) {
+            return Activity.DISTURBED;
+        }
+        return hasOperation(view) ? Activity.BUSY : Activity.IDLE;
+    }
+
     /**
      * Two kinds of cluster always need prompt evidence. A site can change its role at the other
      * site's request, and with n = 0 the primary's last WAL position decides about a failover.
      */
-    private Activity activity() {
-        ClusterView view = decider.view().orElse(null);
-        if (!calm
-                || view == null
-                || view.spec() == null
+    private boolean needsPromptEvidence(ClusterView view) {
+        return view.spec() == null
                 || view.spec().sites() != null
-                || book.topology().filter(Term::isSynchronous).isEmpty()) {
-            return Activity.DISTURBED;
-        }
-        boolean migrating = book.migration().current().filter(one -> !one.finished()).isPresent();
-        return migrating || view.hasOpenRequest() ? Activity.BUSY : Activity.IDLE;
+                || book.topology().filter(Term::isSynchronous).isEmpty();
+    }
+
+    private boolean hasOperation(ClusterView view) {
+        return view.hasOpenRequest()
+                || book.migration().current().filter(one -> !one.finished()).isPresent();
     }
 
     private static boolean isSynchronous(Topology topology) {

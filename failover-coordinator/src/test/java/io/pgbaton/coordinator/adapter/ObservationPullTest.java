@@ -62,7 +62,7 @@ class ObservationPullTest {
                         client,
                         () -> true,
                         wanted::contains,
-                        _ -> new MonitorClient.Poller("c1", List.of("orders")),
+                        _ -> new MonitorClient.Poller("c1", List.of("orders"), false),
                         this::answered)) {
             await().until(() -> asked.getOrDefault("a", 0) >= 3 && answers.containsKey("a"));
         }
@@ -90,7 +90,7 @@ class ObservationPullTest {
                         client,
                         () -> true,
                         wanted::contains,
-                        _ -> new MonitorClient.Poller("c1", List.of("orders")),
+                        _ -> new MonitorClient.Poller("c1", List.of("orders"), false),
                         this::answered)) {
             await().until(() -> asked.getOrDefault("b", 0) >= 3 && answers.containsKey("b"));
         }

@@ -1,5 +1,13 @@
 package io.pgbaton.coordinator.alerts;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.time.Instant;
+import java.util.Set;
+import java.util.List;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Topology;
@@ -86,12 +94,46 @@ class SuspicionWriterTest {
                         });
     }
 
+    /** Each write of the key would pause the pools again. */
+    @Test
+    void shouldWriteOnceForRefusalsThatAreReportedLateOrInTurn() {
+        // Given
+        int before = fixture.store.applied();
+        refusedBy("a", "b");
+
+        // When
+        update(new Verdict.Inconclusive("no fresh observation"), Map.of());
+        refusedBy("a");
+        refusedBy("b");
+        refusedBy("a", "b", "c");
+
+        // Then
+        await().until(
+                        () ->
+                                fixture.store
+                                        .get(Key.suspicion("orders"))
+                                        .filter(key -> key.value().vantages().contains("c"))
+                                        .isPresent());
+        assertThat(fixture.store.applied() - before).isEqualTo(2);
+    }
+
     private void suspect() {
-        writer.update(topology, Map.of("a", DeciderFixture.NOW));
+        refusedBy("a");
+    }
+
+    private void refusedBy(String... vantages) {
+        update(
+                new Verdict.Suspected(List.of(vantages)),
+                Stream.of(vantages).collect(Collectors.toMap(name -> name, _ -> DeciderFixture.NOW)));
     }
 
     private void answersAgain() {
-        writer.update(topology, Map.of());
+        update(new Verdict.Healthy(), Map.of());
+    }
+
+    private void update(Verdict verdict, Map<String, Instant> refusing) {
+        writer.update(
+                topology, new Judgement(verdict, refusing, "", List.of(), false, false, Set.of()));
     }
 
     private boolean suspected() {

@@ -56,7 +56,8 @@ class TermTest {
     private final List<Event> told = new CopyOnWriteArrayList<>();
     private final EvidenceFeed evidence = new EvidenceFeed();
     private volatile ClusterView view = view(1, null);
-    private final Term term = new Term(context(), elect(), store.lease(Duration.ofHours(1)));
+    private final Turns turns = new Turns(() -> 0);
+    private final Term term = new Term(context(), elect(), store.lease(Duration.ofHours(1)), turns);
 
     @AfterEach
     void end() {
@@ -86,6 +87,42 @@ class TermTest {
                                 true,
                                 TOPOLOGY.since(),
                                 "failover: dead"));
+    }
+
+    @Test
+    void shouldWaitForItsTurnDuringAnOverload() {
+        // Given
+        store.put(Key.topology("orders"), TOPOLOGY);
+        occupyTheTurns();
+
+        // When
+        Thread.ofVirtual().start(term);
+
+        // Then
+        await().until(() -> turns.waiting().contains("orders"));
+        assertThat(told).isEmpty();
+        turns.release("carts");
+        await().until(() -> !told.isEmpty());
+    }
+
+    @Test
+    void shouldNotWaitForATurnWithARequest() {
+        // Given
+        store.put(Key.topology("orders"), TOPOLOGY);
+        view = view(191, new Versioned<>(plannedRestore(), 150, 190));
+        occupyTheTurns();
+
+        // When
+        Thread.ofVirtual().start(term);
+
+        // Then
+        await().until(() -> !told.isEmpty());
+    }
+
+    private void occupyTheTurns() {
+        turns.recordSlow("a");
+        turns.recordSlow("b");
+        assertThat(turns.claim("carts", false)).isTrue();
     }
 
     /** A term can begin with the view from before etcd lost its data. */

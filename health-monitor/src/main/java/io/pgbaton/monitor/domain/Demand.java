@@ -43,7 +43,11 @@ public final class Demand {
     private volatile boolean quorum;
     private volatile @Nullable Long overloadedAt;
 
-    private record Poll(long at, Set<String> busy) {}
+    private record Poll(long at, Set<String> busy, boolean turns) {
+        boolean names(String cluster) {
+            return busy.contains(cluster) || busy.contains(ALL);
+        }
+    }
 
     private record Subject(String cluster, String name) {}
 
@@ -67,12 +71,13 @@ public final class Demand {
      * Records that a coordinator has polled this monitor.
      *
      * @param busy the coordinator's clusters that are not idle
+     * @param turns whether its other clusters wait for their turn
      */
-    public void recordPoll(String coordinator, Set<String> busy, long now) {
+    public void recordPoll(String coordinator, Set<String> busy, boolean turns, long now) {
         deciders.forEach(
                 (cluster, decider) -> {
                     if (decider.equals(coordinator)) {
-                        polls.put(coordinator, new Poll(now, busy));
+                        polls.put(coordinator, new Poll(now, busy, turns));
                         polledBy.put(cluster, coordinator);
                     }
                 });
@@ -117,15 +122,24 @@ public final class Demand {
 
     /**
      * Returns whether a cluster is idle for both its decider and this monitor, or must be treated
-     * so because the monitor is overloaded.
+     * so because of an overload.
      */
     public boolean isIdle(String cluster, long now) {
-        if (isRationed(cluster, now)) {
+        if (isRationed(cluster, now) || awaitsTurn(cluster, now)) {
             return true;
         }
         Poll poll = decidersPoll(cluster, now);
-        boolean busy = poll != null && (poll.busy().contains(cluster) || poll.busy().contains(ALL));
+        boolean busy = poll != null && poll.names(cluster);
         return !busy && !isDisturbed(cluster, now) && !mayDependOnKafka(cluster, now);
+    }
+
+    /**
+     * Returns whether a cluster's decider is busy with other clusters, so that it would not act on
+     * a failure now (docs/decisions/0165).
+     */
+    public boolean awaitsTurn(String cluster, long now) {
+        Poll poll = decidersPoll(cluster, now);
+        return poll != null && poll.turns() && !poll.names(cluster);
     }
 
     /**

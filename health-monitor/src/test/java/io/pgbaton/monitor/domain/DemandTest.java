@@ -26,6 +26,25 @@ class DemandTest {
         assertThat(demand.isIdle("orders", now)).isTrue();
     }
 
+    @Test
+    void shouldCountAFailedClusterAsIdleUntilItsTurnComes() {
+        demand.setPrimaryFailing("orders", true);
+        demand.recordDisturbance("orders", now);
+
+        demand.recordPoll("c1", Set.of("carts"), true, now);
+        assertThat(demand.isIdle("orders", now)).isTrue();
+
+        demand.recordPoll("c1", Set.of("orders"), true, now);
+        assertThat(demand.isIdle("orders", now)).isFalse();
+    }
+
+    @Test
+    void shouldNotAwaitATurnAfterThePollsHaveEnded() {
+        demand.recordPoll("c1", Set.of("carts"), true, now);
+
+        assertThat(demand.awaitsTurn("orders", now + Duration.ofSeconds(6).toNanos())).isFalse();
+    }
+
     /** A coordinator of version 0.5.0 does not name itself. */
     @Test
     void shouldPublishEveryProbeUnlessTheDeciderIsKnownToPoll() {
@@ -60,11 +79,11 @@ class DemandTest {
     void shouldNotCountAClusterAsIdleThatItsDeciderCallsBusy() {
         demand.setDecider("carts", "c1");
 
-        demand.recordPoll("c1", Set.of("orders"), now);
+        demand.recordPoll("c1", Set.of("orders"), false, now);
         assertThat(demand.isIdle("orders", now)).isFalse();
         assertThat(demand.isIdle("carts", now)).isTrue();
 
-        demand.recordPoll("c1", Set.of("*"), now);
+        demand.recordPoll("c1", Set.of("*"), false, now);
         assertThat(demand.isIdle("carts", now)).isFalse();
     }
 
@@ -133,7 +152,7 @@ class DemandTest {
         demand.recordOverload(now);
 
         now += Duration.ofSeconds(30).toNanos();
-        demand.recordPoll("c1", Set.of("orders"), now);
+        demand.recordPoll("c1", Set.of("orders"), false, now);
         assertThat(demand.isIdle("orders", now)).isTrue();
 
         assertThat(demand.isIdle("orders", now + 1)).isFalse();
@@ -151,7 +170,7 @@ class DemandTest {
         for (int probe = 0; probe < PROBES_PER_MINUTE; probe++) {
             now += Duration.ofMinutes(1).toNanos() / PROBES_PER_MINUTE;
             for (String coordinator : polling) {
-                demand.recordPoll(coordinator, Set.of(), now);
+                demand.recordPoll(coordinator, Set.of(), false, now);
             }
             published += demand.claimPublication("orders", "pg1", now) ? 1 : 0;
         }

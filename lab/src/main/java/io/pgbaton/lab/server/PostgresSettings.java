@@ -57,8 +57,8 @@ final class PostgresSettings {
         hot_standby = on
         synchronous_standby_names = ''
         # With the default of 5 s a promotion that arrives while the stream breaks sleeps 5 s.
-        # A shorter one has both standbys fork a walreceiver that fails every few milliseconds.
-        wal_retrieve_retry_interval = 100ms
+        # A standby without a primary starts a WAL receiver at this interval.
+        wal_retrieve_retry_interval = 1s
         # Saves a standby that begins to stream the loading of libpq (docs/install/servers.md).
         shared_preload_libraries = 'libpqwalreceiver'
         wal_receiver_timeout = 3s

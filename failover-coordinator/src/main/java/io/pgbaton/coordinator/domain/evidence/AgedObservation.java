@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain.evidence;
 
+import io.pgbaton.events.HeartbeatOutcome;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
 import java.time.Duration;
@@ -22,6 +23,8 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
 
     /** An answer that takes longer than this is slow. Equals the monitors' default timeout. */
     public static final Duration SLOW = Duration.ofMillis(400);
+
+    private static final Duration RECENT = Duration.ofSeconds(10);
 
     public AgedObservation(NodeObserved seen, Duration age) {
         this(seen, age, FRESH);
@@ -72,6 +75,18 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
                 ? Optional.empty()
                 : Optional.of(
                         new AgedObservation(seen.withinLast(after.toMillis()), age, validity));
+    }
+
+    /**
+     * Returns whether a recent probe or heartbeat has failed. The observation need not be fresh, so
+     * this is no evidence for a verdict.
+     */
+    public boolean hintsAtFailure() {
+        NodeObserved.Heartbeat heartbeat = seen.heartbeat();
+        return age.compareTo(RECENT) <= 0
+                && (!alive()
+                        || (heartbeat != null
+                                && heartbeat.outcome() == HeartbeatOutcome.UNANSWERED));
     }
 
     /** Returns whether the probe was refused or got no response. */

@@ -42,9 +42,11 @@ public final class MonitorClient implements AutoCloseable {
     /**
      * The coordinator that polls. A monitor probes and publishes less for its idle clusters.
      *
-     * @param busy its clusters that are not idle
+     * @param busy its clusters that are not idle, and do not wait for their turn
+     * @param turns whether clusters wait for their turn, so that only the busy ones need the full
+     *     rate of probes, even if the others' primaries have failed
      */
-    public record Poller(String coordinator, List<String> busy) {}
+    public record Poller(String coordinator, List<String> busy, boolean turns) {}
 
     /**
      * A health-monitor's response.
@@ -102,6 +104,7 @@ public final class MonitorClient implements AutoCloseable {
                 Stream.concat(
                                 Stream.of(
                                         parameter("coordinator", poller.coordinator()),
+                                        "turns=" + poller.turns(),
                                         "since=" + since),
                                 busy.stream().map(cluster -> parameter("busy", cluster)))
                         .toArray(String[]::new));
