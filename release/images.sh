@@ -191,6 +191,7 @@ build_test_images() {
     cp -r k8s/examples/extended-image "$work/"
     [[ ! -e $out/wal-g ]] || mv "$out/wal-g" "$work/extended-image/"
     derive_image postgres:extended "$work/extended-image"
+    derive_image kafka:drivers lab/kubernetes/drivers
     derive_image etcd:debian lab/kubernetes/debian-etcd
     build_versions_image
     write_archive test-images.tar

@@ -11,7 +11,8 @@ boot() {
     mount --bind "$logs/$1" /var/log
     mount --bind "$1/lib" /var/lib
     mount -t tmpfs tmpfs /run
-    ulimit -n "$(ulimit -Hn)"
+    # The default of systemd, which containers inherit from containerd 2.
+    ulimit -Sn 1024
     if [[ $1 == control ]]; then boot_control; else boot_node "$1"; fi
     while wait -n -p pid || [[ ${pid-} ]]; do
         echo "${names[$pid]} on $1 has exited: see $logs/$1/${names[$pid]}.log" >>ended

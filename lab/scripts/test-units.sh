@@ -28,13 +28,13 @@ unit_shellcheck() {
     fi
     # SC2034 and SC2154 are excluded because the entry script's files share variables, which ShellCheck cannot see in a single file.
     "${shellcheck[@]}" --severity=warning --exclude=SC2034,SC2154 --external-sources --source-path=SCRIPTDIR \
-        pgbaton .ci/run lab/scripts/*.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh} \
+        pgbaton .ci/run lab/scripts/*.sh lab/scripts/netns/bin/java release/{,etcd/}*.sh release/images/* lab/kubernetes/{kube,*.sh,drivers/run} \
         k8s/make-secrets k8s/images/* pipelines/{common.sh,get-command,check,apply,wait,measure,approved} ansible/roles/*/files/*.sh \
         packages/pgbaton/usr/bin/pgbaton packages/pgbaton-services/usr/lib/pgbaton/service packages/pgbaton-kafka/usr/lib/pgbaton/kafka-broker \
         share/pgbaton-archive
 }
 
-unit_pyflakes() { ./pgbaton toolbox pyflakes3 lab/kubernetes/node; }
+unit_pyflakes() { ./pgbaton toolbox pyflakes3 lab/kubernetes; }
 
 unit_ansible-lint() {
     local collections=$here/target/collections

@@ -91,7 +91,7 @@ abstract class OperatorSettingsTest {
         ResourceCluster.await(
                 "PgBouncer's settings",
                 () ->
-                        poolSettings()
+                        ORDERS.poolSettings()
                                 .containsAll(
                                         List.of(
                                                 "pool_mode|session",
@@ -132,7 +132,7 @@ abstract class OperatorSettingsTest {
 
         // Then
         ResourceCluster.await(
-                "PgBouncer's defaults", () -> poolSettings().contains("pool_mode|transaction"));
+                "PgBouncer's defaults", () -> ORDERS.poolSettings().contains("pool_mode|transaction"));
         assertThat(
                         SHOP.run(
                                 "get",
@@ -148,18 +148,5 @@ abstract class OperatorSettingsTest {
                                 "orders-rw",
                                 "--output=jsonpath={.metadata.annotations}"))
                 .doesNotContain("gold");
-    }
-
-    /** Returns the running PgBouncer's settings as {@code name|value}. */
-    private static List<String> poolSettings() {
-        return ORDERS
-                .psql(
-                        ORDERS.primary(),
-                        "host=orders-rw port=6432 dbname=pgbouncer user=pgbaton_pool password="
-                                + ORDERS.secret("passwords", "pgbaton_pool"),
-                        "show config")
-                .stream()
-                .map(row -> row.replaceFirst("^([^|]*\\|[^|]*).*", "$1"))
-                .toList();
     }
 }

@@ -27,6 +27,9 @@ class OperatorTest {
     class Databases extends OperatorDatabasesTest {}
 
     @Nested
+    class Drivers extends OperatorDriversTest {}
+
+    @Nested
     class Fleet extends OperatorFleetTest {}
 
     @Nested

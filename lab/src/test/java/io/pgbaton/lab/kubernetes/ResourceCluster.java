@@ -214,6 +214,22 @@ record ResourceCluster(Kubectl kubectl, String name) {
                 .toList();
     }
 
+    /** Returns the running PgBouncer's settings as {@code name|value}. */
+    List<String> poolSettings() {
+        return psql(
+                        primary(),
+                        "host=" + name + "-rw port=6432 dbname=pgbouncer user=pgbaton_pool password="
+                                + secret("passwords", "pgbaton_pool"),
+                        "show config")
+                .stream()
+                .map(row -> row.replaceFirst("^([^|]*\\|[^|]*).*", "$1"))
+                .toList();
+    }
+
+    void awaitPoolSetting(String setting) {
+        await(setting, () -> poolSettings().contains(setting));
+    }
+
     /** Returns the UID of each of the cluster's pods. */
     Map<String, String> podUids() {
         return kubectl.list("pods", selector()).stream()

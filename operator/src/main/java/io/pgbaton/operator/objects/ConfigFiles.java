@@ -28,10 +28,14 @@ public final class ConfigFiles {
 
     /**
      * Keeps one client's SET, such as the empty search_path of pg_dump, away from the next client.
-     * DISCARD ALL would also release advisory locks that their clients believe they hold.
+     * RESET ALL leaves the role alone. DISCARD ALL would also release advisory locks that their
+     * clients believe they hold.
      */
-    private static final String TRANSACTION_SETTINGS =
-            "server_reset_query = RESET ALL\nserver_reset_query_always = 1\n";
+    private static final String RESET_AFTER_TRANSACTION =
+            """
+            server_reset_query = RESET SESSION AUTHORIZATION; RESET ROLE; RESET ALL
+            server_reset_query_always = 1
+            """;
 
     private ConfigFiles() {}
 
@@ -78,8 +82,8 @@ public final class ConfigFiles {
         settings = set(settings, "default_pool_size", wanted.poolSize());
         settings = set(settings, "max_client_conn", wanted.maxClientConnections());
         settings +=
-                wanted.poolMode().equals("transaction")
-                        ? TRANSACTION_SETTINGS
+                wanted.poolMode().equals("transaction") && wanted.resetAfterTransaction()
+                        ? RESET_AFTER_TRANSACTION
                         : "server_reset_query = DISCARD ALL\nserver_reset_query_always = 0\n";
         settings += "max_db_connections = " + wanted.maxDatabaseConnections() + "\n";
         return configMap(

@@ -194,13 +194,23 @@ class ObjectsTest {
 
     @Test
     void shouldResetAConnectionCompletelyOnlyInSessionMode() {
-        assertThat(
-                        ConfigFiles.of(blueprint("pgbouncer: { poolMode: session, poolSize: 7 }"))
-                                .getLast()
-                                .getData()
-                                .get("pgbouncer.ini"))
+        assertThat(poolSettings("poolMode: session, poolSize: 7, resetAfterTransaction: true"))
                 .contains("pool_mode = session\n", "default_pool_size = 7\n", "DISCARD ALL")
                 .doesNotContain("RESET ALL", "pool_mode = transaction");
+    }
+
+    @Test
+    void shouldResetAfterEachTransactionOnlyIfAskedTo() {
+        assertThat(poolSettings("poolMode: transaction")).contains("server_reset_query_always = 0");
+        assertThat(poolSettings("poolMode: transaction, resetAfterTransaction: true"))
+                .contains("server_reset_query_always = 1", "RESET ROLE");
+    }
+
+    private static String poolSettings(String fields) {
+        return ConfigFiles.of(blueprint("pgbouncer: { " + fields + " }"))
+                .getLast()
+                .getData()
+                .getOrDefault("pgbouncer.ini", "");
     }
 
     @ParameterizedTest
