@@ -63,6 +63,12 @@ unit_unprivileged-suite() { lab/scripts/unprivileged-test.sh "$here" suite; }
 
 unit_quick-start() { lab/scripts/quick-start-test.sh "$here"; }
 
+unit_import() {
+    ensure_toolbox
+    require_postgres 15
+    ./pgbaton toolbox unshare --propagation unchanged --net --pid --fork --kill-child --mount-proc lab/scripts/import-test.sh "$here" "$@"
+}
+
 unit_hosts() { ./pgbaton hosts test "$1"; }
 
 unit_rolling-upgrade() { lab/scripts/upgrade-test.sh "$here" "$1"; }

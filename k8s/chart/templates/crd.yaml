@@ -212,6 +212,9 @@ spec:
                   properties:
                     secret: { type: string, pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$", maxLength: 253, description: "A Secret with the source's host, dbname, username and password, and optionally port, sslmode and ca.crt." }
                     publication: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]*$", maxLength: 63, description: "A publication of all of the source's tables. The cluster follows it until you set the annotation pgbaton.io/complete-import. By default, the import is a dump and restore." }
+                    rowSecurity: { type: string, enum: [force, bypass], description: "Whether row security policies apply to the database's owner, which owns all imported tables. Required if the source has such tables without FORCE ROW LEVEL SECURITY." }
+                    excludeSchemas: { type: array, maxItems: 100, items: { type: string, minLength: 1, maxLength: 63 }, description: The names of schemas that are not imported. }
+                    excludeExtensions: { type: array, maxItems: 100, items: { type: string, pattern: "^[A-Za-z0-9_-]+$", maxLength: 63 }, description: The names of extensions that are not imported. }
                 pgbouncer:
                   description: The settings of each PgBouncer. They take effect without a restart.
                   type: object

@@ -1,17 +1,17 @@
 package io.pgbaton.monitor;
 
-import java.util.Set;
-import io.pgbaton.monitor.domain.Demand;
 import static io.pgbaton.monitor.SimulatedVantage.FOREVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.ProbeOutcome;
+import io.pgbaton.monitor.domain.Demand;
 import io.pgbaton.monitor.domain.HeartbeatResult;
 import io.pgbaton.monitor.domain.HeartbeatRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;

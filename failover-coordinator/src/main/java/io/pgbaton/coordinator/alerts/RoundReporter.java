@@ -6,7 +6,6 @@ import io.pgbaton.coordinator.context.DeciderContext;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.domain.finding.Forecast;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
-import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.operations.alerts.AlertClock;

@@ -1,12 +1,12 @@
 package io.pgbaton.coordinator.alerts;
 
-import io.pgbaton.coordinator.domain.verdict.Judgement;
-import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.store.Lease;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.connect.node.StepGuard;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import java.time.Instant;

@@ -1,13 +1,6 @@
 package io.pgbaton.coordinator.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.time.Instant;
-import java.util.Set;
-import java.util.List;
-import io.pgbaton.coordinator.domain.verdict.Judgement;
-import io.pgbaton.coordinator.domain.verdict.Verdict;
 import static org.awaitility.Awaitility.await;
 
 import io.pgbaton.cluster.domain.Topology;
@@ -16,10 +9,17 @@ import io.pgbaton.cluster.store.LeaderGuard;
 import io.pgbaton.cluster.store.MemoryStore;
 import io.pgbaton.connect.node.StepGuard;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.domain.verdict.Judgement;
+import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.coordinator.journal.JournalStore;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +124,8 @@ class SuspicionWriterTest {
     private void refusedBy(String... vantages) {
         update(
                 new Verdict.Suspected(List.of(vantages)),
-                Stream.of(vantages).collect(Collectors.toMap(name -> name, _ -> DeciderFixture.NOW)));
+                Stream.of(vantages)
+                        .collect(Collectors.toMap(name -> name, _ -> DeciderFixture.NOW)));
     }
 
     private void answersAgain() {

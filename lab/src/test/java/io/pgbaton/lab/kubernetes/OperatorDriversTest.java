@@ -76,9 +76,7 @@ abstract class OperatorDriversTest {
         String server =
                 ORDERS.sql("set role other; set search_path = ''; select pg_backend_pid()")
                         .getFirst();
-        assertThat(
-                        ORDERS.sql(
-                                "select pg_backend_pid(), current_user, current_schema"))
+        assertThat(ORDERS.sql("select pg_backend_pid(), current_user, current_schema"))
                 .containsExactly(server + "|app|public");
         printReadRate("with the reset");
     }
@@ -151,7 +149,10 @@ abstract class OperatorDriversTest {
                 () -> {
                     Map<String, Long> counts =
                             CLIENTS.logs().writes(CLIENTS.logs().pods()).stream()
-                                    .filter(write -> write.acknowledged() && write.at().isAfter(since))
+                                    .filter(
+                                            write ->
+                                                    write.acknowledged()
+                                                            && write.at().isAfter(since))
                                     .collect(
                                             Collectors.groupingBy(
                                                     Clients.Write::client, Collectors.counting()));

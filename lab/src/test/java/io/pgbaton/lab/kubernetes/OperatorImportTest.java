@@ -49,7 +49,7 @@ abstract class OperatorImportTest {
                 "import: { secret: source }");
         COPY.awaitCondition("Ready", "False ImportFailed");
         assertThat(COPY.condition("Ready"))
-                .contains("must be declared in spec.databases: pg_buffercache");
+                .contains("must be declared in spec.databases", ": pg_buffercache");
         assertThatThrownBy(() -> COPY.sql("create table early ()"))
                 .hasMessageContaining("permission denied");
 

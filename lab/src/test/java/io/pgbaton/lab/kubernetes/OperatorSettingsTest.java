@@ -132,7 +132,8 @@ abstract class OperatorSettingsTest {
 
         // Then
         ResourceCluster.await(
-                "PgBouncer's defaults", () -> ORDERS.poolSettings().contains("pool_mode|transaction"));
+                "PgBouncer's defaults",
+                () -> ORDERS.poolSettings().contains("pool_mode|transaction"));
         assertThat(
                         SHOP.run(
                                 "get",

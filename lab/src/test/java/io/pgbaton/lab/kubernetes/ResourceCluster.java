@@ -218,7 +218,9 @@ record ResourceCluster(Kubectl kubectl, String name) {
     List<String> poolSettings() {
         return psql(
                         primary(),
-                        "host=" + name + "-rw port=6432 dbname=pgbouncer user=pgbaton_pool password="
+                        "host="
+                                + name
+                                + "-rw port=6432 dbname=pgbouncer user=pgbaton_pool password="
                                 + secret("passwords", "pgbaton_pool"),
                         "show config")
                 .stream()

@@ -26,7 +26,7 @@ final class ScriptUnits {
     static final Set<String> UNPRIVILEGED = Set.of("format", "shellcheck", "unit-tests", "demo");
 
     private static final Set<String> READ_THE_MANUAL =
-            Set.of("unit-tests", "release", "quick-start");
+            Set.of("unit-tests", "release", "quick-start", "import");
 
     private static final Pattern HOSTS_CASE = Pattern.compile("(?m)^case_([a-z-]+)\\(\\)");
 
@@ -55,6 +55,7 @@ final class ScriptUnits {
                                         ALONE,
                                         call("unprivileged-suite"),
                                         "unprivileged"),
+                                unit("import", LONG, ALONE, call("import"), "operator"),
                                 rollingUpgrade("0.1.0", "89ba683"),
                                 rollingUpgrade("0.5.0", "0291604c"),
                                 rollingUpgrade("0.6.0", "36ed71d4"),

@@ -1,5 +1,6 @@
 package io.pgbaton.operator.objects;
 
+import io.pgbaton.cluster.store.Json;
 import io.pgbaton.operator.postgres.DeclaredRoles;
 import io.pgbaton.operator.postgres.HbaRules;
 import io.pgbaton.operator.resource.BatonCluster;
@@ -67,6 +68,15 @@ public final class ImportFiles {
                                 Objects.requireNonNull(passwords.get(owner.name())))));
         files.put("import-owner", owner.name());
         files.put("import-publication", publication);
+        if (wanted.rowSecurity() != null) {
+            files.put("import-row-security", wanted.rowSecurity());
+        }
+        if (wanted.excludeSchemas() != null) {
+            files.put("import-excluded-schemas", Json.write(wanted.excludeSchemas()));
+        }
+        if (wanted.excludeExtensions() != null) {
+            files.put("import-excluded-extensions", Json.write(wanted.excludeExtensions()));
+        }
         files.put(CA, secret.getOrDefault("ca.crt", ""));
         boolean complete = resource.annotation(BatonCluster.COMPLETE_IMPORT).isPresent();
         return withRequest(

@@ -95,7 +95,11 @@ public record BatonClusterSpec(
     /** The settings of PgBouncer that do not affect a failover. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record PgBouncer(
-            String poolMode, int poolSize, int maxClientConnections, int maxDatabaseConnections, boolean resetAfterTransaction) {}
+            String poolMode,
+            int poolSize,
+            int maxClientConnections,
+            int maxDatabaseConnections,
+            boolean resetAfterTransaction) {}
 
     /** How one of the Services for clients is exposed. */
     @JsonIgnoreProperties(ignoreUnknown = true)

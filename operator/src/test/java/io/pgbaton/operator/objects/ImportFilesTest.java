@@ -62,6 +62,20 @@ class ImportFilesTest {
     }
 
     @Test
+    void shouldWriteOnlyTheOptionsThatAreSet() {
+        assertThat(files(COPY, "port", "5432"))
+                .doesNotContainKeys("import-row-security", "import-excluded-schemas");
+        assertThat(
+                        files(
+                                "import: { secret: old, rowSecurity: force, excludeSchemas: ['a\"b'], excludeExtensions: [pg_cron, vault] }",
+                                "port",
+                                "5432"))
+                .containsEntry("import-row-security", "force")
+                .containsEntry("import-excluded-schemas", "[\"a\\\"b\"]")
+                .containsEntry("import-excluded-extensions", "[\"pg_cron\",\"vault\"]");
+    }
+
+    @Test
     void shouldCancelWithTheSourceThatThePodsHave() {
         // Given
         Map<String, String> setup =
