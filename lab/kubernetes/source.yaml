@@ -38,6 +38,7 @@ spec:
               createdb shop
               psql --set=ON_ERROR_STOP=1 shop <<'SQL'
               create role reader login replication password 'it''s a \ secret' in role pg_read_all_data;
+              alter role reader set statement_timeout = '1ms';
               create schema extensions;
               create extension pg_buffercache schema extensions;
               create extension citext;

@@ -28,7 +28,10 @@ securityContext:
 dnsConfig:
   options: [{ name: timeout, value: "1" }, { name: attempts, value: "2" }, { name: no-tld-query }]
 topologySpreadConstraints:
-{{- range $key, $otherwise := dict "kubernetes.io/hostname" "DoNotSchedule" "topology.kubernetes.io/zone" "ScheduleAnyway" }}
+{{- $constraints := dict "kubernetes.io/hostname" "DoNotSchedule" "topology.kubernetes.io/zone" "ScheduleAnyway" }}
+{{- /* An etcd member must be able to return to its volume, even if another host is empty (docs/decisions/0152). */}}
+{{- if eq (last .) "etcd" }}{{ $_ := unset $constraints "kubernetes.io/hostname" }}{{ end }}
+{{- range $key, $otherwise := $constraints }}
   - topologyKey: {{ $key }}
     maxSkew: 1
     whenUnsatisfiable: {{ $otherwise }}
@@ -166,4 +169,9 @@ affinity:
           labelSelector:
             matchLabels: { app.kubernetes.io/name: {{ . }} }
           matchLabelKeys: [pod-template-hash]
+{{- end }}
+
+{{/* The Cluster Autoscaler removes no host that has a pod with an emptyDir on disk, unless the pod allows it. Disruption budgets still apply. */}}
+{{- define "pgbaton.evictable" -}}
+annotations: { cluster-autoscaler.kubernetes.io/safe-to-evict: "true" }
 {{- end }}

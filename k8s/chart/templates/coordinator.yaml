@@ -25,6 +25,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: failover-coordinator }
   template:
     metadata:
+      {{- include "pgbaton.evictable" . | nindent 6 }}
       labels:
         {{- include "pgbaton.labels" "failover-coordinator" | nindent 8 }}
         pgbaton.io/reads-passwords: "yes"

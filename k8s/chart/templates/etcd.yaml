@@ -29,6 +29,7 @@ spec:
         {{- include "pgbaton.labels" "etcd" | nindent 8 }}
     spec:
       {{- include "pgbaton.pod" (list . "etcd") | nindent 6 }}
+      {{- include "pgbaton.apart" "etcd" | nindent 6 }}
       automountServiceAccountToken: false
       containers:
         - name: etcd

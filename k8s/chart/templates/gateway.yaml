@@ -19,6 +19,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: gateway }
   template:
     metadata:
+      {{- include "pgbaton.evictable" . | nindent 6 }}
       labels:
         {{- include "pgbaton.labels" "gateway" | nindent 8 }}
     spec:

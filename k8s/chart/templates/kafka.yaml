@@ -35,6 +35,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: kafka }
   template:
     metadata:
+      {{- include "pgbaton.evictable" . | nindent 6 }}
       labels:
         {{- include "pgbaton.labels" "kafka" | nindent 8 }}
     spec:

@@ -21,6 +21,7 @@ spec:
     matchLabels: { app.kubernetes.io/name: health-monitor, pgbaton.io/vantage: {{ $vantage }} }
   template:
     metadata:
+      {{- include "pgbaton.evictable" . | nindent 6 }}
       labels:
         {{- include "pgbaton.labels" "health-monitor" | nindent 8 }}
         pgbaton.io/vantage: {{ $vantage }}

@@ -79,6 +79,20 @@ class ChartTest {
     }
 
     @Test
+    void shouldOnlyPreferSeparateHostsForEtcd() throws IOException {
+        assertThat(render())
+                .filteredOn(
+                        object ->
+                                kind(object).equals("StatefulSet")
+                                        && object.at("/metadata/name").asText().equals("etcd"))
+                .singleElement()
+                .extracting(object -> object.at("/spec/template/spec").toString())
+                .asString()
+                .contains("podAntiAffinity")
+                .doesNotContain("DoNotSchedule");
+    }
+
+    @Test
     void shouldRenderTheSameEveryTime() throws IOException {
         assertThat(render()).isEqualTo(render()).noneMatch(object -> kind(object).equals("Secret"));
     }

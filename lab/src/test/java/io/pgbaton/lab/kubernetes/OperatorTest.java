@@ -33,6 +33,9 @@ class OperatorTest {
     class Fleet extends OperatorFleetTest {}
 
     @Nested
+    class Growth extends OperatorGrowthTest {}
+
+    @Nested
     class Import extends OperatorImportTest {}
 
     @Nested

@@ -176,7 +176,7 @@ public final class NodeSet {
         Volume repository = secret("repository", names.object(Secrets.REPOSITORY), List.of());
         repository.getSecret().setOptional(blueprint.spec().backup() == null);
         PodSpecBuilder pod =
-                Pods.pod(blueprint, side.ownPods())
+                Pods.podWithVolume(blueprint, side.ownPods())
                         .withTerminationGracePeriodSeconds(SHUTDOWN_SECONDS)
                         .withContainers(postgres(blueprint, side))
                         .withVolumes(

@@ -43,6 +43,8 @@ public final class Pods {
     static final String REPOSITORY = "/run/secrets/repository";
     static final String SETUP = "/run/secrets/setup";
 
+    private static final String HOST = "kubernetes.io/hostname";
+    private static final String ZONE = "topology.kubernetes.io/zone";
     private static final long POSTGRES_USER = 999;
     private static final int OWNER_READS = 0400;
 
@@ -106,8 +108,7 @@ public final class Pods {
                 .withPriorityClassName(blueprint.spec().priorityClassName())
                 .withServiceAccountName(blueprint.spec().serviceAccountName())
                 .withTopologySpreadConstraints(
-                        spread("kubernetes.io/hostname", "DoNotSchedule", own),
-                        spread("topology.kubernetes.io/zone", "ScheduleAnyway", own))
+                        spread(HOST, "DoNotSchedule", own), spread(ZONE, "ScheduleAnyway", own))
                 .withNewSecurityContext()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(POSTGRES_USER)
@@ -126,6 +127,26 @@ public final class Pods {
                         new PodDNSConfigOption("attempts", "2"),
                         new PodDNSConfigOption("no-tld-query", null))
                 .endDnsConfig();
+    }
+
+    /**
+     * Returns a pod that only prefers a host of its own, so that it can always return to its volume
+     * (docs/decisions/0152).
+     */
+    static PodSpecBuilder podWithVolume(Blueprint blueprint, LabelSelector own) {
+        return pod(blueprint, own)
+                .withTopologySpreadConstraints(spread(ZONE, "ScheduleAnyway", own))
+                .editOrNewAffinity()
+                .editOrNewPodAntiAffinity()
+                .addNewPreferredDuringSchedulingIgnoredDuringExecution()
+                .withWeight(100)
+                .withNewPodAffinityTerm()
+                .withTopologyKey(HOST)
+                .withLabelSelector(own)
+                .endPodAffinityTerm()
+                .endPreferredDuringSchedulingIgnoredDuringExecution()
+                .endPodAntiAffinity()
+                .endAffinity();
     }
 
     private static Map<String, String> nodeSelector(Blueprint blueprint) {

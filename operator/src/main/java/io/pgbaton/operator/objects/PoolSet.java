@@ -29,7 +29,7 @@ public final class PoolSet {
                         names.selector(Names.PGBOUNCER),
                         blueprint.spec().pools(),
                         pod(blueprint),
-                        List.of())
+                        memoryUnits(blueprint) == 1 ? List.of() : List.of(memoryUnits(blueprint)))
                 .editSpec()
                 .withServiceName(names.pools())
                 .editTemplate()
@@ -66,6 +66,11 @@ public final class PoolSet {
                         Pods.inMemory("private"),
                         Pods.onDisk("tmp"))
                 .build();
+    }
+
+    /** Returns PgBouncer's memory limit in units of 256 MiB. A client with TLS needs 35 kB. */
+    private static int memoryUnits(Blueprint blueprint) {
+        return Math.max(1, Math.ceilDiv(blueprint.spec().pgbouncer().maxClientConnections(), 5000));
     }
 
     /** A sidecar container: it starts before PgBouncer and stops after it. */
@@ -120,7 +125,9 @@ public final class PoolSet {
                 // more CPU time than a service that is starting.
                 .withResources(
                         Pods.resources(
-                                new Quantity("200m"), new Quantity("32Mi"), new Quantity("256Mi")))
+                                new Quantity("200m"),
+                                new Quantity("32Mi"),
+                                new Quantity(256 * memoryUnits(blueprint) + "Mi")))
                 .withVolumeMounts(
                         mount("configuration", "/etc/pgbaton"),
                         mount("passwords", Pods.PASSWORDS),

@@ -101,6 +101,8 @@ class ObjectsTest {
                     priorityClassName: high           | true  | true
                     serviceAccountName: s3            | true  | true
                     pgbouncer: { poolSize: 5 }        | false | false
+                    pgbouncer: { maxClientConnections: 5000 } | false | false
+                    pgbouncer: { maxClientConnections: 5001 } | false | true
                     services: { primary: {} }         | false | false
                     import: { secret: old }           | false | false
                     nodes: 4, pools: 3                | false | false
