@@ -21,7 +21,7 @@ final class PatroniSettings {
             shared_buffers = 64MB
             min_wal_size = 2MB
             wal_receiver_timeout = 3s
-            wal_retrieve_retry_interval = 100ms
+            wal_retrieve_retry_interval = 1s
             log_timezone = UTC
             timezone = UTC
             """;
