@@ -38,6 +38,19 @@ spec:
         app.kubernetes.io/name: postgres
         pgbaton.io/cluster: shop-orders-644f7b8c
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions:
+                - key: pgbaton.io/side
+                  operator: DoesNotExist
+                matchLabels:
+                  app.kubernetes.io/name: postgres
+                  pgbaton.io/cluster: shop-orders-644f7b8c
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -152,17 +165,6 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 300
       topologySpreadConstraints:
-      - labelSelector:
-          matchExpressions:
-          - key: pgbaton.io/side
-            operator: DoesNotExist
-          matchLabels:
-            app.kubernetes.io/name: postgres
-            pgbaton.io/cluster: shop-orders-644f7b8c
-        maxSkew: 1
-        nodeTaintsPolicy: Honor
-        topologyKey: kubernetes.io/hostname
-        whenUnsatisfiable: DoNotSchedule
       - labelSelector:
           matchExpressions:
           - key: pgbaton.io/side
@@ -797,8 +799,8 @@ data:
     tcp_keepidle = 30
     tcp_keepintvl = 10
     tcp_keepcnt = 6
-    server_reset_query = RESET ALL
-    server_reset_query_always = 1
+    server_reset_query = DISCARD ALL
+    server_reset_query_always = 0
     max_db_connections = 0
 kind: ConfigMap
 metadata:
