@@ -187,11 +187,21 @@ build_versions_image() {
     derive_image postgres:versions "$work/versions"
 }
 
+build_drivers_image() {
+    local go=(env CGO_ENABLED=0 GOTOOLCHAIN=auto 'GOFLAGS=-buildvcs=false -trimpath -modcacherw' GOPATH=/var/cache/pgbaton/go
+        GOCACHE=/var/cache/pgbaton/go/cache go -C "$work/drivers")
+    cp -r lab/kubernetes/drivers "$work/"
+    logged diff "$work/drivers/client.go" <(gofmt "$work/drivers/client.go")
+    logged "${go[@]}" vet
+    logged "${go[@]}" build -o client
+    derive_image kafka:drivers "$work/drivers"
+}
+
 build_test_images() {
     cp -r k8s/examples/extended-image "$work/"
     [[ ! -e $out/wal-g ]] || mv "$out/wal-g" "$work/extended-image/"
     derive_image postgres:extended "$work/extended-image"
-    derive_image kafka:drivers lab/kubernetes/drivers
+    build_drivers_image
     derive_image etcd:debian lab/kubernetes/debian-etcd
     build_versions_image
     write_archive test-images.tar

@@ -81,7 +81,7 @@ environment=(
 # The pgbaton command reads libpq's environment variables, as psql does. The lab's servers must not inherit them.
 libpq=
 [[ " $* " != *' io.pgbaton.cli.Main '* ]] || libpq="${!PG*} SSL_CERT_FILE"
-for name in $libpq ${!PGBATON_*} ${!MVNW_*} ${!MAVEN_*} ${!PIP_*} ${!KAFKA_BOOTSTRAP*} CI http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
+for name in $libpq ${!PGBATON_*} ${!MVNW_*} ${!MAVEN_*} ${!PIP_*} ${!KAFKA_BOOTSTRAP*} CI GOPROXY http_proxy https_proxy no_proxy HTTP_PROXY HTTPS_PROXY NO_PROXY; do
     [[ -z ${!name-} ]] || environment+=("$name=${!name}")
 done
 [[ $toolbox != / ]] || environment+=("PATH=$PATH" ${JAVA_HOME+"JAVA_HOME=$JAVA_HOME"})

@@ -139,7 +139,7 @@ ensure_etcd_build() {
     etcd_build=/var/cache/pgbaton/$name
     [[ ! -x $cache/data/$name/etcdctl ]] || return 0
     ensure_go
-    step "$log" "building etcd (once, about two minutes)" "$here/pgbaton" toolbox env ${GOPROXY:+"GOPROXY=$GOPROXY"} \
+    step "$log" "building etcd (once, about two minutes)" "$here/pgbaton" toolbox env \
         GOPATH=/var/cache/pgbaton/go GOCACHE=/var/cache/pgbaton/go/cache "$here/release/etcd/build.sh" "$etcd_build"
 }
 
