@@ -36,7 +36,8 @@ abstract class OperatorDriversTest {
     @BeforeAll
     static void create() {
         ResourceCluster.createNamespaces("shop");
-        ORDERS.create("database: orders");
+        ORDERS.create(
+                "database: orders", "roles: [{ name: reader, memberOf: [pg_read_all_data] }]");
         ORDERS.awaitSettled();
         ORDERS.sql("create table kept (id uuid primary key default gen_random_uuid(), n int)");
         SHOP.run("apply", "--filename=kubernetes/drivers.yaml");
@@ -64,7 +65,6 @@ abstract class OperatorDriversTest {
     @Order(2)
     void shouldResetTheRoleAndTheSettingsIfAskedTo() {
         // Given
-        ORDERS.psql(ORDERS.primary(), "orders", "create role other role app");
         pgbench("--initialize --quiet");
         printReadRate("without the reset");
 
@@ -74,10 +74,10 @@ abstract class OperatorDriversTest {
 
         // Then
         String server =
-                ORDERS.sql("set role other; set search_path = ''; select pg_backend_pid()")
-                        .getFirst();
-        assertThat(ORDERS.sql("select pg_backend_pid(), current_user, current_schema"))
-                .containsExactly(server + "|app|public");
+                asReader(
+                        "set role pg_read_all_data; set search_path = ''; select pg_backend_pid()");
+        assertThat(asReader("select pg_backend_pid(), current_user, current_schema"))
+                .isEqualTo(server + "|reader|public");
         printReadRate("with the reset");
     }
 
@@ -178,6 +178,10 @@ abstract class OperatorDriversTest {
                 "-c",
                 "ulimit -Sn 4096; pgbench --no-vacuum " + options + " \"$0\"",
                 ORDERS.secret("app", "uri"));
+    }
+
+    private static String asReader(String statement) {
+        return ORDERS.psql(standby(), ORDERS.secret("role-reader", "uri"), statement).getFirst();
     }
 
     private static String standby() {
