@@ -38,6 +38,19 @@ spec:
         app.kubernetes.io/name: postgres
         pgbaton.io/cluster: shop-orders-644f7b8c
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions:
+                - key: pgbaton.io/side
+                  operator: DoesNotExist
+                matchLabels:
+                  app.kubernetes.io/name: postgres
+                  pgbaton.io/cluster: shop-orders-644f7b8c
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       automountServiceAccountToken: false
       containers:
       - env:
@@ -197,17 +210,6 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 300
       topologySpreadConstraints:
-      - labelSelector:
-          matchExpressions:
-          - key: pgbaton.io/side
-            operator: DoesNotExist
-          matchLabels:
-            app.kubernetes.io/name: postgres
-            pgbaton.io/cluster: shop-orders-644f7b8c
-        maxSkew: 1
-        nodeTaintsPolicy: Honor
-        topologyKey: kubernetes.io/hostname
-        whenUnsatisfiable: DoNotSchedule
       - labelSelector:
           matchExpressions:
           - key: pgbaton.io/side
