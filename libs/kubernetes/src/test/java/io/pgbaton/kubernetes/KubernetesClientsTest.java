@@ -56,7 +56,7 @@ class KubernetesClientsTest {
         // When
         try (KubernetesClient client =
                         KubernetesClients.create(vertx, new KubernetesSerialization(), config, 2);
-                SharedIndexInformer<Pod> pods = client.pods().inNamespace("a").inform()) {
+                SharedIndexInformer<Pod> pods = start(client)) {
 
             // Then
             await().atMost(Duration.ofMinutes(1)).until(() -> pods.getStore().list().size() == 1);
@@ -66,6 +66,19 @@ class KubernetesClientsTest {
                 .allSatisfy(
                         query ->
                                 assertThat(query.split("&")).containsOnlyOnce("timeoutSeconds=30"));
+    }
+
+    /** The test's short read timeout can end the first requests of a JVM that is short of CPU. */
+    private SharedIndexInformer<Pod> start(KubernetesClient client) {
+        return await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(
+                        () -> {
+                            listings.set(0);
+                            watches.clear();
+                            return client.pods().inNamespace("a").inform();
+                        },
+                        SharedIndexInformer::hasSynced);
     }
 
     private void list(HttpServerRequest request) {
