@@ -18,7 +18,7 @@ store=/var/cache/pgbaton/images
 layout=$store/layout
 export BUILDAH_ISOLATION=chroot CONTAINERS_STORAGE_CONF=$work/storage.conf TMPDIR=$store/tmp
 declare -A ids
-all_versions='--build-arg=POSTGRES_VERSIONS=15 16 17 18'
+all_versions='--build-arg=POSTGRES_VERSIONS=15 16 17 18 19'
 
 say() { printf 'pgbaton: images: %s\n' "$*" >&2; }
 
@@ -161,11 +161,12 @@ derive_image() {
 package_lab_versions() {
     local major root
     mkdir -p "$1/sources"
-    for major in 15 16 18; do
+    for major in 15 16 18 19; do
         root=$TMPDIR/postgresql-$major
         mkdir -p "$root"/{DEBIAN,usr/lib/postgresql}
         tar --create --directory=/usr/lib/postgresql --exclude={include,conda-meta,share/{doc,man,terminfo},'*.a'} $major |
             tar --extract --directory="$root/usr/lib/postgresql"
+        [[ ! -d /usr/share/postgresql/$major ]] || cp --archive --parents "/usr/share/postgresql/$major" "$root"
         printf 'Package: postgresql-%s\nVersion: 0\nArchitecture: all\nMaintainer: pgbaton\nDescription: for tests\n' $major >"$root/DEBIAN/control"
         logged dpkg-deb -Znone --root-owner-group --build "$root" "$1/$major.deb"
         printf '%s\nFilename: ./%s.deb\nSize: %s\nSHA256: %s\n\n' "$(<"$root/DEBIAN/control")" $major \

@@ -21,6 +21,9 @@ install_for() {
         # Only "pgbaton check" supports 14.
         for version in 14 15 16 18; do require_postgres $version; done
         ;;
+    versions)
+        require_postgres 19
+        ;;
     access)
         [[ -s $here/lab/target/keycloak.tar.gz ]] || (cd -- "$here" && ./mvnw --batch-mode --quiet -pl lab -Pkeycloak dependency:copy@keycloak)
         ;;

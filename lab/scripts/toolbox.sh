@@ -67,9 +67,23 @@ ensure_s3_server() {
 
 # require_postgres VERSION: installs a major version for a lab that requires it, or exits before anything is built.
 require_postgres() {
+    if (($1 == 19)); then
+        require_unstable_postgres "$1"
+        return
+    fi
     from_conda "postgresql/$1" "postgresql=$1" postgres ||
         die "this needs PostgreSQL $1, which Debian 13 does not include and which could not be installed." \
             "Installing it from conda-forge requires micromamba on the PATH: https://mamba.readthedocs.io"
+}
+
+# require_unstable_postgres VERSION: installs a major version that neither Debian 13 nor conda-forge has.
+require_unstable_postgres() {
+    [[ ! -x $toolbox/usr/lib/postgresql/$1/bin/postgres ]] || return 0
+    [[ $toolbox != / ]] || die "PGBATON_TOOLBOX=host, but this machine lacks PostgreSQL $1." "Install it in /usr/lib/postgresql/$1."
+    add_packages "patchelf, to unpack PostgreSQL $1" patchelf patchelf
+    use_apt_proxy
+    step "$cache/toolbox/added.log" "installing PostgreSQL $1 from Debian's unstable suites (once, about a minute)" \
+        "$here/pgbaton" toolbox "$here/lab/scripts/unstable-postgres.sh" "$1"
 }
 
 # Installs the tools that the pipeline scripts call, and the linters: actionlint for GitHub, check-jsonschema for GitLab.
@@ -84,7 +98,7 @@ ensure_api_server() { from_conda kubernetes "kubernetes-server=1.34 kubernetes-c
 
 # require_lab_postgres ARGUMENT...: installs the major versions that a lab command with these arguments needs.
 require_lab_postgres() {
-    if [[ " $* " =~ \ --postgres[\ =](15|16|18)\  ]]; then require_postgres "${BASH_REMATCH[1]}"; fi
+    if [[ " $* " =~ \ --postgres[\ =](15|16|18|19)\  ]]; then require_postgres "${BASH_REMATCH[1]}"; fi
     if [[ " $* " == *" --upgrade "* ]]; then require_postgres 18; fi
 }
 

@@ -47,7 +47,7 @@ spec:
                 postgres:
                   description: The major version of PostgreSQL. Raising it starts an online upgrade, and setting it back before the switchover cancels that.
                   type: integer
-                  enum: [15, 16, 17, 18]
+                  enum: [15, 16, 17, 18, 19]
                   default: 17
                 imageTag:
                   description: The tag of the PostgreSQL image, for another minor version or your extensions. The default is the chart's tag.

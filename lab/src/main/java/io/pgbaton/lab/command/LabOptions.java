@@ -54,7 +54,7 @@ final class LabOptions {
 
     @Option(
             names = "--postgres",
-            paramLabel = "15|16|17|18",
+            paramLabel = "15|16|17|18|19",
             description = "PostgreSQL major version (default: 17).")
     private int postgres = PostgresPrograms.USUAL;
 
@@ -64,9 +64,10 @@ final class LabOptions {
      * @throws LabFailure if that version is not supported
      */
     LabBuilder versioned(LabBuilder builder) {
-        if (postgres < PostgresPrograms.OLDEST || postgres > PostgresPrograms.NEXT) {
+        if (postgres < PostgresPrograms.OLDEST || postgres > PostgresPrograms.NEWEST) {
             throw new LabFailure(
-                    "--postgres " + postgres + " is not supported", "Specify 15, 16, 17 or 18.");
+                    "--postgres " + postgres + " is not supported",
+                    "Specify 15, 16, 17, 18 or 19.");
         }
         return builder.postgres(postgres);
     }

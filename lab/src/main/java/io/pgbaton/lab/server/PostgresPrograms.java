@@ -19,6 +19,9 @@ public record PostgresPrograms(RunFolder run) {
     /** The next major version, which the toolbox also has. */
     public static final int NEXT = 18;
 
+    /** The newest major version that the lab runs. */
+    public static final int NEWEST = 19;
+
     private static final String FOLDER = Machine.installed("/usr/lib/postgresql/%d/bin/");
 
     /** Makes the run's nodes use a major version. */

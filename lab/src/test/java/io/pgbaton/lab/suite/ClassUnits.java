@@ -38,7 +38,7 @@ final class ClassUnits {
                     "on-earlier-chart", Environment.CHART_UPGRADE);
 
     /** The versions on which a class with the tag {@code each-version} runs too. */
-    private static final List<String> OTHER_VERSIONS = List.of("15", "16", "18");
+    private static final List<String> OTHER_VERSIONS = List.of("15", "16", "18", "19");
 
     private ClassUnits() {}
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record Side(Names names, int version, boolean original) {
 
-    public static final List<Integer> VERSIONS = List.of(15, 16, 17, 18);
+    public static final List<Integer> VERSIONS = List.of(15, 16, 17, 18, 19);
 
     /** The version of the objects that do not state one, because it was once the only one. */
     public static final int UNSTATED = 17;

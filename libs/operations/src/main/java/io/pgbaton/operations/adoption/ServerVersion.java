@@ -26,7 +26,7 @@ public record ServerVersion(int number) {
      */
     public static final int OLDEST_MAJOR = 15;
 
-    private static final int NEWEST_TESTED_MAJOR = 18;
+    private static final int NEWEST_TESTED_MAJOR = 19;
 
     public int major() {
         return number / MAJOR;

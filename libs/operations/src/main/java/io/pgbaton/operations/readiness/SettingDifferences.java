@@ -129,7 +129,7 @@ final class SettingDifferences {
                             words(
                                     """
                                     ssl listen_addresses archive_mode archive_command archive_library archive_timeout
-                                    cluster_name data_directory wal_level sync_replication_slots hot_standby_feedback
+                                    cluster_name data_directory wal_level effective_wal_level sync_replication_slots hot_standby_feedback
                                     """))
                     .flatMap(names -> names)
                     .toList();

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.readiness;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,19 +59,15 @@ final class SlotDifferences {
             return Optional.of(
                     "this node has a slot of its own with that name, which prevents the synchronization; drop that one");
         }
-        List<String> needed =
-                Stream.of(
-                                "wal_level = logical",
-                                "hot_standby_feedback = on",
-                                "sync_replication_slots = on")
-                        .filter(
-                                wanted ->
-                                        !wanted.endsWith(
-                                                " "
-                                                        + standby.setting(
-                                                                wanted.substring(
-                                                                        0, wanted.indexOf(' ')))))
-                        .toList();
+        List<String> needed = new ArrayList<>();
+        // From version 19 on, a logical slot raises the effective level by itself.
+        if (standby.setting("effective_wal_level").isEmpty()
+                && !standby.setting("wal_level").equals("logical")) {
+            needed.add("wal_level = logical");
+        }
+        Stream.of("hot_standby_feedback", "sync_replication_slots")
+                .filter(name -> !standby.setting(name).equals("on"))
+                .forEach(name -> needed.add(name + " = on"));
         if (!needed.isEmpty()) {
             return Optional.of(
                     "it is not synchronized; set %s on this node"

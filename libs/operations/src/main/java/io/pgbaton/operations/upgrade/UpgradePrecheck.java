@@ -298,6 +298,17 @@ public enum UpgradePrecheck {
              where extname <> 'plpgsql' and extnamespace is distinct from to_regnamespace('pgbaton_dblink')\
             """),
 
+    /** The default was doubled in version 19, so only an explicit value needs a change. */
+    LOCK_TABLE(
+            Scope.CLUSTER,
+            Weight.TELLS,
+            "an explicit size of the lock table",
+            "from version 19 on, the same number of locks needs twice this value",
+            """
+            select 'max_locks_per_transaction is ' || setting from pg_settings
+             where name = 'max_locks_per_transaction' and source <> 'default' and current_setting('server_version_num')::int < 190000\
+            """),
+
     EXTENSION_DATA(
             Scope.DATABASE,
             Weight.TELLS,

@@ -11,8 +11,10 @@ create table if not exists pgbaton_upgrade.needed (configuration text);
 create or replace function pgbaton_upgrade.needs() returns text
   language sql security definer set search_path = pg_catalog, pg_temp
   as $$
-    select string_agg(format('%s = ''%s''', name, replace(replace(setting, '\', '\\'), '''', '''''')), e'\n')
-      from pg_settings
+    select string_agg(format('%s = ''%s''', name, replace(replace(value, '\', '\\'), '''', '''''')), e'\n')
+      from pg_settings,
+           -- Version 19 needs twice the value for the same number of locks.
+           lateral (select case name when 'max_locks_per_transaction' then (setting::int * 2)::text else setting end) v (value)
      where name in ('shared_preload_libraries', 'max_locks_per_transaction')
         or name like '%.%' and name not like 'pgbaton.%' and source = 'configuration file'
   $$;

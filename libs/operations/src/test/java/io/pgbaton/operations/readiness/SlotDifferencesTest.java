@@ -45,6 +45,19 @@ class SlotDifferencesTest {
         assertThat(nodes.verdict()).isEqualTo(cause.isEmpty() ? "same" : "weak");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', weak", "logical, same"})
+    void shouldRequireTheLogicalWalLevelOnlyBeforeVersion19(String effective, String verdict) {
+        // Given
+        nodes.primary.slots.add(logical(true, false, false));
+        nodes.standby.slots.add(logical(true, true, false));
+        nodes.set("wal_level", "replica", "replica");
+        nodes.set("effective_wal_level", effective, effective);
+
+        // Then
+        assertThat(nodes.verdict()).isEqualTo(verdict);
+    }
+
     /** An existing copy of the slot falls behind once synchronization is off. */
     @Test
     void shouldNameTheSettingThatStopsTheSynchronization() {
