@@ -1,17 +1,23 @@
-# Drains evict one member at a time, and members run on different hosts and, if possible, in different zones.
+# Drains evict one member at a time, and members run on different hosts and in different zones, if possible.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [budgets.yaml]
 patches:
+  # A pod with a volume only prefers a host of its own, because a required spread could keep it from returning to that volume.
   - target: { kind: StatefulSet, name: postgres }
     patch: |
       - op: add
+        path: /spec/template/spec/affinity
+        value:
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  topologyKey: kubernetes.io/hostname
+                  labelSelector: { matchLabels: { app.kubernetes.io/name: postgres } }
+      - op: add
         path: /spec/template/spec/topologySpreadConstraints
         value:
-          - topologyKey: kubernetes.io/hostname
-            maxSkew: 1
-            whenUnsatisfiable: DoNotSchedule
-            labelSelector: { matchLabels: { app.kubernetes.io/name: postgres } }
           - topologyKey: topology.kubernetes.io/zone
             maxSkew: 1
             whenUnsatisfiable: ScheduleAnyway
@@ -20,12 +26,17 @@ patches:
   - target: { kind: StatefulSet, name: etcd }
     patch: |
       - op: add
+        path: /spec/template/spec/affinity
+        value:
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  topologyKey: kubernetes.io/hostname
+                  labelSelector: { matchLabels: { app.kubernetes.io/name: etcd } }
+      - op: add
         path: /spec/template/spec/topologySpreadConstraints
         value:
-          - topologyKey: kubernetes.io/hostname
-            maxSkew: 1
-            whenUnsatisfiable: DoNotSchedule
-            labelSelector: { matchLabels: { app.kubernetes.io/name: etcd } }
           - topologyKey: topology.kubernetes.io/zone
             maxSkew: 1
             whenUnsatisfiable: ScheduleAnyway

@@ -1,9 +1,12 @@
-"""Provisions volumes: ReadWriteOnce on this node's disk, ReadWriteMany in a directory that all nodes share."""
+"""Provisions volumes: ReadWriteOnce on this node's disk, ReadWriteMany and zonal ones in a directory that all nodes share."""
 
+import json
 import os
 import shutil
 
 from api import NODE, PATHS, call
+
+ZONE = "topology.kubernetes.io/zone"
 
 
 def provide(claims, volumes):
@@ -12,9 +15,13 @@ def provide(claims, volumes):
     for claim in claims:
         spec, meta = claim["spec"], claim["metadata"]
         chosen = meta.get("annotations", {}).get("volume.kubernetes.io/selected-node")
-        if spec.get("storageClassName") != "standard" or chosen != NODE or "volumeName" in spec or meta["uid"] in served:
+        kind = spec.get("storageClassName")
+        if kind not in ("standard", "zonal") or chosen != NODE or "volumeName" in spec or meta["uid"] in served:
             continue
-        if "ReadWriteMany" in spec["accessModes"]:
+        if kind == "zonal":
+            zone = json.load(call("GET", f"/api/v1/nodes/{NODE}"))["metadata"]["labels"][ZONE]
+            directory, where = "/var/cache/pgbaton-kube/shared", {"key": ZONE, "operator": "In", "values": [zone]}
+        elif "ReadWriteMany" in spec["accessModes"]:
             directory, where = "/var/cache/pgbaton-kube/shared", {"operator": "Exists"}
         else:
             directory, where = "/var/lib/volumes", {"operator": "In", "values": [NODE]}
@@ -27,7 +34,7 @@ def provide(claims, volumes):
                 "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", **where}]}]}},
                 "capacity": spec["resources"]["requests"],
                 "accessModes": spec["accessModes"],
-                "storageClassName": "standard",
+                "storageClassName": kind,
                 "persistentVolumeReclaimPolicy": "Delete",
                 "claimRef": {"kind": "PersistentVolumeClaim", "namespace": meta["namespace"], "name": meta["name"], "uid": meta["uid"]},
             },
