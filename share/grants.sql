@@ -77,6 +77,13 @@ grant alter system on parameter pgbaton.removed to ${control};
 -- To let the nodes start while etcd is down.
 grant alter system on parameter pgbaton.topology, pgbaton.start_override to ${control};
 
+-- To make the consumers of logical failover slots wait for the standbys. PostgreSQL 15 and 16 have no such slots.
+do $$ begin
+  if current_setting('server_version_num')::int >= 170000 then
+    grant alter system on parameter synchronized_standby_slots to ${control};
+  end if;
+end $$;
+
 -- The parameters that spec.parameters may set. None runs a program, loads code, names a file, or affects
 -- durability or failure detection. To allow another one: grant alter system on parameter NAME to ${control};
 do $$
@@ -106,7 +113,7 @@ begin
       log_min_duration_statement log_min_duration_sample log_statement_sample_rate log_statement
       log_autovacuum_min_duration log_checkpoints log_connections log_disconnections log_lock_waits log_temp_files
       log_recovery_conflict_waits track_io_timing track_wal_io_timing track_functions track_activity_query_size
-      compute_query_id', '\s+', ' ', 'g'), ' '))
+      compute_query_id sync_replication_slots', '\s+', ' ', 'g'), ' '))
   loop
     execute format('grant alter system on parameter %s to %s', allowed, '${control}');
   end loop;
@@ -166,6 +173,16 @@ create or replace function pgbaton.terminate_clients() returns bigint
   $$;
 revoke all on function pgbaton.terminate_clients() from public;
 grant execute on function pgbaton.terminate_clients() to ${control};
+
+-- Terminates the logical WAL senders before a restart, including those of superusers. A consumer that does not
+-- confirm all WAL would keep the server from shutting down.
+create or replace function pgbaton.terminate_consumers() returns bigint
+  language sql security definer set search_path = pg_catalog, pg_temp
+  as $$
+    select count(pg_terminate_backend(pid)) from pg_stat_activity where backend_type = 'walsender' and datid is not null
+  $$;
+revoke all on function pgbaton.terminate_consumers() from public;
+grant execute on function pgbaton.terminate_consumers() to ${control};
 
 -- The replication role's password file and certificates exist only on the database hosts, so only a server can
 -- test them. It does that with the contrib module dblink. Without dblink these logins are reported as untested.

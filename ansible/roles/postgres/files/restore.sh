@@ -9,7 +9,7 @@ install -d -o postgres -g postgres "${data%/*}"
 pgbaton pod-restore --file /etc/pgbaton/restore.yaml --to "$copy" --continue-archive "$@"
 
 # Remove the state of the lost cluster, but keep the parameters that were set with ALTER SYSTEM.
-sed -i -E '/^(pgbaton\.|(primary_conninfo|primary_slot_name|restore_command|synchronous_standby_names|default_transaction_read_only) )/d' \
+sed -i -E '/^(pgbaton\.|(primary_conninfo|primary_slot_name|restore_command|synchronous_standby_names|synchronized_standby_slots|default_transaction_read_only) )/d' \
     "$copy/postgresql.auto.conf"
 # Without its comment on the schema, the playbook sets the passwords of its roles, as it does in a new database.
 echo 'truncate pgbaton.epoch, pgbaton.heartbeat; comment on schema pgbaton is null' |

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     the monitor does not report this
  * @param limitTooLow whether the node has paused replay by itself, because {@code max_connections}
  *     or a similar limit is lower than on its primary; null if the monitor does not report this
+ * @param logicalDecoding the node's logical replication slots; null before PostgreSQL 17, and if
+ *     the monitor does not report them
  */
 public record NodeState(
         boolean inRecovery,
@@ -48,7 +50,50 @@ public record NodeState(
         Map<String, Instant> heartbeats,
         @Nullable Double lagSeconds,
         @Nullable Boolean delayed,
-        @Nullable Boolean limitTooLow) {
+        @Nullable Boolean limitTooLow,
+        @Nullable LogicalDecoding logicalDecoding) {
+
+    /** Creates a state that does not report logical replication slots. */
+    public NodeState(
+            boolean inRecovery,
+            int timeline,
+            @Nullable String writeLsn,
+            @Nullable String receiveLsn,
+            @Nullable String replayLsn,
+            boolean replayPaused,
+            boolean readOnly,
+            String synchronousStandbyNames,
+            @Nullable String promised,
+            String systemIdentifier,
+            int serverVersion,
+            List<String> pendingRestart,
+            @Nullable Receiver receiver,
+            List<Sender> senders,
+            Map<String, Instant> heartbeats,
+            @Nullable Double lagSeconds,
+            @Nullable Boolean delayed,
+            @Nullable Boolean limitTooLow) {
+        this(
+                inRecovery,
+                timeline,
+                writeLsn,
+                receiveLsn,
+                replayLsn,
+                replayPaused,
+                readOnly,
+                synchronousStandbyNames,
+                promised,
+                systemIdentifier,
+                serverVersion,
+                pendingRestart,
+                receiver,
+                senders,
+                heartbeats,
+                lagSeconds,
+                delayed,
+                limitTooLow,
+                null);
+    }
 
     /** Creates a state that does not report why replay is paused. */
     public NodeState(
@@ -158,4 +203,24 @@ public record NodeState(
             String syncState,
             @Nullable String flushLsn,
             long lagBytes) {}
+
+    /**
+     * A node's logical replication slots, and the settings that let them survive a failover.
+     *
+     * @param synchronizedStandbySlots the loaded value of {@code synchronized_standby_slots}
+     * @param synchronizing whether {@code sync_replication_slots} and {@code hot_standby_feedback}
+     *     are both on
+     * @param slots the persistent slots, except pgbaton's own
+     */
+    public record LogicalDecoding(
+            String synchronizedStandbySlots, boolean synchronizing, List<LogicalSlot> slots) {}
+
+    /**
+     * A logical slot in {@code pg_replication_slots}.
+     *
+     * @param failover whether PostgreSQL synchronizes the slot to standbys
+     * @param synced whether the slot was copied from a primary
+     * @param valid whether the slot has not been invalidated
+     */
+    public record LogicalSlot(String name, boolean failover, boolean synced, boolean valid) {}
 }

@@ -154,7 +154,11 @@ final class Examples {
                 Map.of("a", T0.minusMillis(80)),
                 0.08,
                 true,
-                false);
+                false,
+                new NodeState.LogicalDecoding(
+                        "\"pgbaton_none\"",
+                        true,
+                        List.of(new NodeState.LogicalSlot("debezium", true, true, true))));
     }
 
     private static Map<String, Long> steps() {

@@ -41,6 +41,9 @@ final class StatusText {
         }
         parts.add(String.join("\n", head(status)));
         parts.add(nodes(status));
+        if (!status.slots().isEmpty()) {
+            parts.add(slots(status));
+        }
         if (!status.pools().isEmpty()) {
             parts.add(pools(status));
         }
@@ -309,6 +312,16 @@ final class StatusText {
                     lag == null ? "-" : String.format(Locale.ROOT, "%.1f", Math.max(0, lag)),
                     shown(n.promised()),
                     shown(n.replayBytes()));
+        }
+        return table.toString();
+    }
+
+    private static String slots(ClusterStatus status) {
+        Table table = new Table("LOGICAL SLOT", "STATE");
+        for (ClusterStatus.SlotLine line : status.slots()) {
+            table.row(
+                    line.slot(),
+                    line.reason() == null ? "synchronized" : "NOT SYNCHRONIZED: " + line.reason());
         }
         return table.toString();
     }

@@ -19,6 +19,7 @@ import io.pgbaton.coordinator.recovery.EventSink;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.coordinator.recovery.Timing;
 import io.pgbaton.coordinator.recovery.host.CommandRestart;
+import io.pgbaton.coordinator.recovery.host.ConsumerTerminatingRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
 import io.pgbaton.events.ProbeOutcome;
@@ -128,9 +129,12 @@ public record DeciderContext(
 
     /** Returns the way to restart the nodes of a cluster file. */
     public NodeRestart restartOf(ClusterSpec spec) {
-        return pods == null || spec.restart() != null
-                ? new CommandRestart(spec.restart(), this::activityOf)
-                : pods;
+        NodeRestart restart =
+                pods == null || spec.restart() != null
+                        ? new CommandRestart(spec.restart(), this::activityOf)
+                        : pods;
+        return new ConsumerTerminatingRestart(
+                restart, dialer, spec.credentials().control(), timing.step());
     }
 
     /** Returns what a node is doing, according to the monitors and to {@code node prepare}. */

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain;
 
+import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -13,6 +14,7 @@ import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +63,18 @@ public record Preflight(
         }
         @Nullable String to =
                 able.stream()
-                        .min(CandidateChoice.preference(spec, topology.primary()))
+                        .min(
+                                Comparator.comparingInt(
+                                                (String node) ->
+                                                        missingSlots(
+                                                                        spec,
+                                                                        evidence,
+                                                                        topology.primary(),
+                                                                        node)
+                                                                .size())
+                                        .thenComparing(
+                                                CandidateChoice.preference(
+                                                        spec, topology.primary())))
                         .orElse(null);
         List<SwitchoverReport.Check> checks = new ArrayList<>();
         checks.add(held());
@@ -122,6 +135,20 @@ public record Preflight(
                                                     .stream().anyMatch(this::mayCatchUp);
                                     default -> true;
                                 });
+    }
+
+    /**
+     * Returns the failover slots that a switchover to the standby would lose, if they are enabled.
+     */
+    public static List<String> missingSlots(
+            ClusterSpec spec, Evidence evidence, String primary, String standby) {
+        return evidence.state(primary)
+                .filter(_ -> FailoverSlots.areEnabled(spec))
+                .flatMap(
+                        source ->
+                                evidence.state(standby)
+                                        .map(copy -> FailoverSlots.missingOn(copy, source)))
+                .orElse(List.of());
     }
 
     private boolean mayCatchUp(String node) {

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.maintenance;
 
+import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -26,6 +27,10 @@ import java.util.TreeSet;
  * It counts as long as a walsender may release commits by it.
  */
 public final class RuleChange {
+
+    private static final String VERSION_IF_GRANTED =
+            "select current_setting('server_version_num') where has_parameter_privilege('%s', 'alter system')"
+                    .formatted(FailoverSlots.SETTING);
 
     private final NodeAccess access;
     private final JournalStore book;
@@ -69,6 +74,37 @@ public final class RuleChange {
     }
 
     /**
+     * Makes the consumers of failover slots wait for the voters of the current rule (I18). The
+     * epoch must be sealed, and no rule may be pending.
+     *
+     * @return false if the server does not allow that
+     */
+    public boolean applySynchronizedSlots(Topology topology) throws NodeException {
+        try (ControlSession primary = access.openControl(topology.primary())) {
+            boolean written = writeSynchronizedSlots(primary, topology.rule());
+            if (written) {
+                primary.reload();
+            }
+            return written;
+        }
+    }
+
+    /** A missing privilege or an old release must not prevent a change of the rule. */
+    private boolean writeSynchronizedSlots(ControlSession primary, QuorumRule rule)
+            throws NodeException {
+        if (!FailoverSlots.areEnabled(access.spec())) {
+            return false;
+        }
+        String version = primary.execute(VERSION_IF_GRANTED).single();
+        if (version == null || !FailoverSlots.isSupported(Integer.parseInt(version))) {
+            return false;
+        }
+        primary.raisePromise();
+        primary.set(FailoverSlots.SETTING, FailoverSlots.settingFor(rule));
+        return true;
+    }
+
+    /**
      * Updates the slots for the currently declared nodes and sets {@code
      * synchronous_standby_names}. Returns whether the new rule was confirmed.
      */
@@ -79,6 +115,8 @@ public final class RuleChange {
         if (next.synchronous() && !ensureCommitsWait(primary, topology)) {
             return false;
         }
+        // Written first, so that a postmaster that has loaded the new rule has loaded this too.
+        writeSynchronizedSlots(primary, next);
         arming.applyQuorumRule(primary, next);
         if (!Poll.within(access.timing().step())
                 .until(() -> access.hasLoaded(next.primary(), next.standbyNames()))) {

@@ -78,6 +78,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final NodeDialer dialer;
     private final RemovedNodeSlots removedSlots = new RemovedNodeSlots();
     private final QuorumRuleMaintenance rule;
+    private final FailoverSlotMaintenance failoverSlots;
     private final GrantsAlert grants;
     private final ArchiveGrant archive;
     private final SchedulerWatch scheduler;
@@ -103,6 +104,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
         this.held = new HeldStandbys(context);
         this.rule = new QuorumRuleMaintenance(context);
+        this.failoverSlots = new FailoverSlotMaintenance(context, chores);
         this.grants = new GrantsAlert(context);
         this.archive = new ArchiveGrant(context);
         this.scheduler = new SchedulerWatch(decider.store(), context, System::nanoTime);
@@ -207,6 +209,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                     "readiness", AGAIN, () -> readiness.check(promise, topology.primary()));
         }
         rejoinedNodes.checkForRejoins(book, topology, following);
+        failoverSlots.maintain(book, evidence);
         rule.advanceRuleChange(book, topology, evidence, following);
     }
 

@@ -2,6 +2,7 @@ package io.pgbaton.coordinator.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.domain.Epoch;
+import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.ReplicationRoutes;
@@ -347,6 +348,10 @@ final class MigrationPreflight {
         }
         if (active.backup() != null) {
             warnings.add("pgbaton takes no backups under Patroni; schedule your own");
+        }
+        if (FailoverSlots.areEnabled(active)) {
+            blockers.add(
+                    "consumers of failover slots would wait forever for pgbaton's slots; remove sync_replication_slots from spec.parameters");
         }
         if (!active.parameters().isEmpty()) {
             warnings.add(

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
+import io.pgbaton.coordinator.domain.Preflight;
 import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.operations.readiness.AsynchronousSubscription;
@@ -20,12 +21,17 @@ import org.jboss.logging.Logger;
 
 /**
  * The pre-flight checks for replication that pgbaton does not manage, and that a switchover would
- * damage: subscriptions that can lose rows, and standbys that are not in the cluster file.
+ * damage: subscriptions that can lose rows, standbys that are not in the cluster file, and failover
+ * slots.
  *
  * @param subscriptions the enabled subscriptions whose commits wait for no standby
  * @param undeclared a description of each physical standby that is not a declared node
+ * @param missingSlots the failover slots of which the candidate has no usable copy
  */
-record ReplicationRisks(List<AsynchronousSubscription> subscriptions, List<String> undeclared) {
+record ReplicationRisks(
+        List<AsynchronousSubscription> subscriptions,
+        List<String> undeclared,
+        List<String> missingSlots) {
 
     private static final Logger LOG = Logger.getLogger(ReplicationRisks.class);
 
@@ -41,13 +47,19 @@ record ReplicationRisks(List<AsynchronousSubscription> subscriptions, List<Strin
 
     /** Queries the primary. */
     static ReplicationRisks read(
-            Session primary, Duration timeout, ClusterSpec spec, Evidence evidence)
+            Session primary,
+            Duration timeout,
+            ClusterSpec spec,
+            Evidence evidence,
+            SwitchoverReport report)
             throws NodeException {
+        String to = report.to();
         return new ReplicationRisks(
                 AsynchronousSubscription.read(primary, timeout).stream()
                         .filter(AsynchronousSubscription::enabled)
                         .toList(),
-                undeclared(primary.query(STANDBYS, timeout), spec, evidence));
+                undeclared(primary.query(STANDBYS, timeout), spec, evidence),
+                to == null ? List.of() : Preflight.missingSlots(spec, evidence, report.from(), to));
     }
 
     /**
@@ -99,6 +111,12 @@ record ReplicationRisks(List<AsynchronousSubscription> subscriptions, List<Strin
                     "the standby %s is not in the cluster file, and could not follow the new primary; declare it with promotable: false, attach it to a standby, or stop it until %s has rejoined"
                             .formatted(String.join(" and ", undeclared), report.from());
             checks.add(check("other standbys", message, refuse));
+        }
+        if (!missingSlots.isEmpty()) {
+            String message =
+                    "%s has no usable copy of the failover slot %s, whose consumer would miss changes; let the consumer run until pgbaton status shows the slot as synchronized"
+                            .formatted(report.to(), String.join(" and ", missingSlots));
+            checks.add(check("failover slots", message, refuse));
         }
         return new SwitchoverReport(report.from(), report.to(), checks);
     }

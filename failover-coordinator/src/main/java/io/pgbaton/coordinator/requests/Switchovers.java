@@ -278,7 +278,8 @@ final class Switchovers {
             boolean healthy)
             throws NodeException {
         try (Session primary = access.openUnlocked(report.from())) {
-            return ReplicationRisks.read(primary, access.timing().step(), access.spec(), evidence)
+            return ReplicationRisks.read(
+                            primary, access.timing().step(), access.spec(), evidence, report)
                     .addTo(report, !request.acceptsRisks());
         } catch (NodeException e) {
             if (healthy && !request.dryRun() && !request.acceptsRisks()) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that each known way to lose a commit (V1 to V14) occurs when its fix is disabled, and not
+ * Tests that each known way to lose a commit (V1 to V15) occurs when its fix is disabled, and not
  * otherwise. The production code is the same in both cases: the model disables a fix by giving
  * false responses (docs/design/model.md).
  */
@@ -381,6 +381,36 @@ class CounterexamplesTest {
     private static void recoveredWithoutV(Scenario scenario) {
         scenario.unblock().block("flushes the next record").block("revoke-v connects");
         scenario.begin(Task.What.RECOVER, "").until(RecoveryPhase.PROMOTING).unblock().run();
+    }
+
+    /** V15: the consumer still waits only for v, although w has replaced v as the voter. */
+    @Test
+    void shouldMakeAConsumerWaitForTheCurrentVoters() {
+        lostWithout(
+                FOUR.voters("v").withConsumer(),
+                scenario -> {
+                    scenario.changeRule("1", "v", "w").run();
+                    scenario.changeRule("1", "w").run();
+                    scenario.block("flushes", ": w").block("flushes", ": x");
+                    scenario.event(Move.Event.COMMITS, "p").run();
+                    scenario.event(Move.Event.KILLED, "p").event(Move.Event.KILLED, "v");
+                    scenario.unblock().begin(Task.What.RECOVER, "").run();
+                },
+                Fix.SLOTS_FOLLOW_RULE);
+    }
+
+    /** V15: a promoted standby sends a change to the consumer before any other node has it. */
+    @Test
+    void shouldNotLetAPromotedStandbyFeedAConsumerAlone() {
+        lostWithout(
+                FOUR.withConsumer(),
+                scenario -> {
+                    scenario.event(Move.Event.KILLED, "p").begin(Task.What.RECOVER, "").run();
+                    scenario.block("flushes").event(Move.Event.COMMITS, "v").run();
+                    scenario.event(Move.Event.KILLED, "v");
+                    scenario.unblock().begin(Task.What.RECOVER, "").run();
+                },
+                Fix.STANDBYS_BLOCK_CONSUMERS);
     }
 
     /**

@@ -54,6 +54,10 @@ enum Fix {
     BRANCHES_COMPARED,
     /** V14: a primary starts without etcd only if every other node responds. */
     EVERY_NODE_RESPONDS,
+    /** V15: a change of the rule also changes {@code synchronized_standby_slots}. */
+    SLOTS_FOLLOW_RULE,
+    /** V15: a standby's {@code synchronized_standby_slots} lets no consumer receive anything. */
+    STANDBYS_BLOCK_CONSUMERS,
     /** H1, H8: the old primary is re-adopted if no other node can be promoted. */
     READOPTION,
     /** H6: a switchover's candidate must have all the WAL that the old primary had flushed. */

@@ -78,6 +78,8 @@ class HistoriesTest {
                 WorldSetup.of(4, 2).withEarlyFence().lagging(all),
                 WorldSetup.of(4, 1).withEarlyFence().lagging(all),
                 WorldSetup.of(4, 2).voters("v", "w").lagging(all),
+                WorldSetup.of(3, 1).withEarlyFence().withConsumer().lagging(all),
+                WorldSetup.of(4, 2).voters("v", "w").withConsumer().lagging(all),
                 WorldSetup.of(3, 1).withEarlyFence().withLimits().lagging(all),
                 WorldSetup.of(4, 2).withLimits().lagging(all),
                 WorldSetup.of(3, 1).withEarlyFence().withCopies().lagging(all),

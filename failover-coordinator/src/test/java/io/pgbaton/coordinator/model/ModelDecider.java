@@ -64,6 +64,9 @@ final class ModelDecider {
         }
         arrivals(world, tasks);
         rules(world, tasks);
+        if (LogicalConsumer.needsSetting(world)) {
+            tasks.add(task(world, Task.What.LIST_SLOTS, "", List.of(), false));
+        }
         return tasks;
     }
 

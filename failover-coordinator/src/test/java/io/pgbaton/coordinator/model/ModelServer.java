@@ -409,6 +409,9 @@ final class ModelServer {
     }
 
     private static @Nullable Statement primary(String sql) {
+        if (sql.startsWith("select current_setting('server_version_num') where")) {
+            return look(s -> Reply.one("170011"));
+        }
         if (sql.contains("wal_status = 'lost'")) {
             // A simulated primary never removes WAL.
             return look(s -> Reply.is(false));
@@ -421,7 +424,11 @@ final class ModelServer {
             int epoch = Integer.parseInt(slots.group(1));
             return quiet(
                     s -> {
-                        s.change().slots = epoch;
+                        Node node = s.change();
+                        if (node.slots != epoch && s.world.cluster.setup.consumer()) {
+                            node.slotsStart = node.log;
+                        }
+                        node.slots = epoch;
                         return Reply.none("created");
                     });
         }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.connect.node.Rows;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,10 @@ final class ModelSettings {
                     return Reply.none("");
                 };
         return switch (name) {
-            case "pgbaton.promised", "primary_conninfo", "synchronous_standby_names" ->
+            case "pgbaton.promised",
+                    "primary_conninfo",
+                    "synchronous_standby_names",
+                    FailoverSlots.SETTING ->
                     ModelServer.loud(effect);
             default -> ModelServer.quiet(effect);
         };
@@ -50,6 +54,12 @@ final class ModelSettings {
             case "synchronous_standby_names" -> {
                 if (!standstill(s) || s.has(Fix.STANDSTILL_FENCES)) {
                     node.fileNames = SyncStandbyNames.parse(value);
+                }
+            }
+            case FailoverSlots.SETTING -> {
+                if (s.has(Fix.SLOTS_FOLLOW_RULE)
+                        || s.proc().execution().task().what() != Task.What.CHANGE_RULE) {
+                    node.fileStandbySlots = value;
                 }
             }
             case "default_transaction_read_only" -> node.fileReadOnly = value.equals("on");

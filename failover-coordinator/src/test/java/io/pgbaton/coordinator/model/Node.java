@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.FailoverSlots;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,15 @@ final class Node implements Cloneable {
     /** The epoch whose replication slots the node has, or 0 if it has none. */
     int slots;
 
+    /** The end of the WAL when those slots were created, which they report as confirmed. */
+    @Nullable Wal slotsStart;
+
+    /** The {@code synchronized_standby_slots} in the files. */
+    String fileStandbySlots = FailoverSlots.BLOCKED;
+
+    /** The {@code synchronized_standby_slots} that the postmaster has loaded. */
+    String standbySlots = FailoverSlots.BLOCKED;
+
     /** The cached hash of the node's state, or 0 if it must be computed. */
     private long hash;
 
@@ -119,6 +129,7 @@ final class Node implements Cloneable {
         paused = false;
         readOnly = false;
         names = fileNames;
+        standbySlots = fileStandbySlots;
         disconnect();
     }
 
@@ -129,6 +140,7 @@ final class Node implements Cloneable {
         upstream = fileUpstream;
         followed = standby ? fileUpstream : Upstream.NONE;
         names = fileNames;
+        standbySlots = fileStandbySlots;
         readOnly = fileReadOnly;
     }
 
@@ -193,6 +205,8 @@ final class Node implements Cloneable {
         h = StateHash.of(h, names.hash());
         h = StateHash.of(h, followed.hash());
         h = StateHash.of(h, from);
+        h = StateHash.of(h, slotsStart == null ? 0 : slotsStart.hash);
+        h = StateHash.of(h, StateHash.of(fileStandbySlots.hashCode(), standbySlots.hashCode()));
         h = StateHash.of(h, senderNames == null ? 0 : senderNames.hash());
         return StateHash.of(h, senderReadsAt == null ? 0 : senderReadsAt.hash);
     }

@@ -109,7 +109,8 @@ final class NodeEvents {
     /**
      * Acknowledges the newest record that this node wrote and that enough standbys have. Any one
      * walsender can release it, according to the {@code synchronous_standby_names} that this
-     * walsender has loaded (syncrep.c).
+     * walsender has loaded (syncrep.c). A record that a logical consumer receives must survive too,
+     * so it counts as acknowledged.
      */
     private static boolean acknowledges(World world, int node, Node now) {
         if (now.standby) {
@@ -122,7 +123,7 @@ final class NodeEvents {
                 if (known != null && w.within(known)) {
                     return false;
                 }
-                if (released(world, node, w)) {
+                if (released(world, node, w) || LogicalConsumer.receives(world, node, w)) {
                     Invariants.acknowledged(world, w);
                     world.acknowledged = Move.with(world.acknowledged, w);
                     return true;
@@ -225,6 +226,7 @@ final class NodeEvents {
         postmaster.upstream = now.fileUpstream;
         postmaster.readOnly = now.fileReadOnly;
         postmaster.names = now.fileNames;
+        postmaster.standbySlots = now.fileStandbySlots;
         postmaster.startupToRead = now.standby && !now.followed.equals(now.fileUpstream);
         if (postmaster.startupToRead
                 && !world.cluster.setup.lags().contains(WorldSetup.Lag.STARTUP)) {

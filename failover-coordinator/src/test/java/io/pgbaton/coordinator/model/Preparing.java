@@ -103,6 +103,7 @@ final class Preparing {
                     Promise.parse(standby.promised).max(Promise.parse(source.promised)).toString();
         }
         standby.slots = 0;
+        standby.slotsStart = null;
         standby.standby = true;
         standby.fileUpstream =
                 new Node.Upstream(

@@ -50,6 +50,16 @@ record SearchConfiguration(
                                             0),
                                     new SearchConfiguration("three nodes, a rule", THREE, RULE, 50),
                                     new SearchConfiguration(
+                                            "three nodes, a consumer, a switchover",
+                                            THREE.withConsumer(),
+                                            SWITCHOVER,
+                                            0),
+                                    new SearchConfiguration(
+                                            "three nodes, a consumer, two rules",
+                                            THREE.withConsumer().voters("v"),
+                                            ONE.rules(2),
+                                            0),
+                                    new SearchConfiguration(
                                             "three nodes, a lease", THREE, LEASE, 500),
                                     new SearchConfiguration(
                                             "three nodes, suspected",

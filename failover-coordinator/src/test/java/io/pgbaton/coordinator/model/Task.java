@@ -83,6 +83,8 @@ record Task(
         SWITCH_OVER,
         REPAIR,
         CHANGE_RULE,
+        /** Sets {@code synchronized_standby_slots} on the sealed primary. */
+        LIST_SLOTS,
         FENCE_STRAY,
         /** Removes a node from the reclone list, because it follows the primary again. */
         ARRIVED,
@@ -161,6 +163,7 @@ record Task(
             case REPAIR -> repair(access, topology, book);
             case CHANGE_RULE ->
                     new RuleChange(access, book).changeTo(topology, next(topology), "asked");
+            case LIST_SLOTS -> new RuleChange(access, book).applySynchronizedSlots(topology);
             case FENCE_STRAY -> new SqlFence(access).fence(node, () -> true);
             case ARRIVED -> {
                 book.removeFromRecloneLists(node);

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.model;
 
+import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.StandbyNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,9 +75,17 @@ final class World {
         nodes[0] = new Node(log, rule);
         nodes[0].promised = "1_" + etcd.token();
         nodes[0].slots = 1;
+        if (cluster.setup.consumer()) {
+            nodes[0].fileStandbySlots = FailoverSlots.settingFor(etcd.topology().rule());
+            nodes[0].standbySlots = nodes[0].fileStandbySlots;
+        }
         for (int i = 1; i < nodes.length; i++) {
             Node standby = new Node(log, NO_STANDBY);
             standby.standby = true;
+            if (!cluster.setup.has(Fix.STANDBYS_BLOCK_CONSUMERS)) {
+                standby.fileStandbySlots = "";
+                standby.standbySlots = "";
+            }
             nodes[i] = standby;
             if (!cluster.declares(i)) {
                 standby.up = false;

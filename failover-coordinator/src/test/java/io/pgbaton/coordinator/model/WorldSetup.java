@@ -29,6 +29,7 @@ import java.util.TreeSet;
  * @param sites whether there are two sites: a with p and the voters, and b with x and y
  * @param copies whether a node's address may point to an old copy of the node
  * @param limits whether a node may be restarted with a higher {@code max_connections}
+ * @param consumer whether a consumer reads a failover slot, of which every node has a copy
  */
 record WorldSetup(
         List<String> nodes,
@@ -41,7 +42,8 @@ record WorldSetup(
         Set<Fix> off,
         boolean sites,
         boolean copies,
-        boolean limits) {
+        boolean limits,
+        boolean consumer) {
 
     /** The child processes of a postmaster that may reload their configuration late. */
     enum Lag {
@@ -62,7 +64,8 @@ record WorldSetup(
         List<String> names = ALL.subList(0, nodes);
         Set<String> voters = Set.copyOf(names.subList(1, nodes));
         return new WorldSetup(
-                names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false, false);
+                names, voters, n, false, Set.of(), false, Set.of(), Set.of(), false, false, false,
+                false);
     }
 
     /**
@@ -82,6 +85,7 @@ record WorldSetup(
                 Set.of(),
                 true,
                 false,
+                false,
                 false);
     }
 
@@ -89,7 +93,18 @@ record WorldSetup(
         Set<Fix> all = EnumSet.noneOf(Fix.class);
         all.addAll(List.of(fixes));
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, shut, all, sites, copies, limits);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                all,
+                sites,
+                copies,
+                limits,
+                consumer);
     }
 
     WorldSetup voters(String... names) {
@@ -104,12 +119,13 @@ record WorldSetup(
                 off,
                 sites,
                 copies,
-                limits);
+                limits,
+                consumer);
     }
 
     WorldSetup withEarlyFence() {
         return new WorldSetup(
-                nodes, voters, n, true, lags, legacy, shut, off, sites, copies, limits);
+                nodes, voters, n, true, lags, legacy, shut, off, sites, copies, limits, consumer);
     }
 
     WorldSetup lagging(Lag... which) {
@@ -124,12 +140,24 @@ record WorldSetup(
                 off,
                 sites,
                 copies,
-                limits);
+                limits,
+                consumer);
     }
 
     WorldSetup notAdopted() {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, true, shut, off, sites, copies, limits);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                true,
+                shut,
+                off,
+                sites,
+                copies,
+                limits,
+                consumer);
     }
 
     WorldSetup rejectingStandbys(String... which) {
@@ -144,22 +172,72 @@ record WorldSetup(
                 off,
                 sites,
                 copies,
-                limits);
+                limits,
+                consumer);
     }
 
     WorldSetup withCopies() {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, true, limits);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                off,
+                sites,
+                true,
+                limits,
+                consumer);
     }
 
     WorldSetup withLimits() {
         return new WorldSetup(
-                nodes, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies, true);
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                off,
+                sites,
+                copies,
+                true,
+                consumer);
+    }
+
+    WorldSetup withConsumer() {
+        return new WorldSetup(
+                nodes,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                off,
+                sites,
+                copies,
+                limits,
+                true);
     }
 
     WorldSetup named(List<String> names) {
         return new WorldSetup(
-                names, voters, n, fenceReaches, lags, legacy, shut, off, sites, copies, limits);
+                names,
+                voters,
+                n,
+                fenceReaches,
+                lags,
+                legacy,
+                shut,
+                off,
+                sites,
+                copies,
+                limits,
+                consumer);
     }
 
     boolean has(Fix fix) {
@@ -216,7 +294,7 @@ record WorldSetup(
                   failover: { vantages: [a, b, c], blockAfter: 0s }
                 """
                         .formatted(asked));
-        return yaml.toString();
+        return yaml + (consumer ? "  parameters: { sync_replication_slots: on }\n" : "");
     }
 
     Topology adopted() {

@@ -74,6 +74,7 @@ public final class UnknownStatus {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 Stream.concat(Stream.of(cause), otherAlerts.stream()).toList(),
                 List.of());
     }

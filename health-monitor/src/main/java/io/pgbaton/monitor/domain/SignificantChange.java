@@ -110,6 +110,7 @@ public final class SignificantChange {
                 Map.of(),
                 null,
                 state.delayed(),
-                state.limitTooLow());
+                state.limitTooLow(),
+                state.logicalDecoding());
     }
 }

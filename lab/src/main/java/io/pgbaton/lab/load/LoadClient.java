@@ -24,7 +24,7 @@ import java.util.stream.LongStream;
  */
 public final class LoadClient implements AutoCloseable {
     /** The table that the clients write into. */
-    static final String TABLE = "pgbaton_load";
+    public static final String TABLE = "pgbaton_load";
 
     private static final Duration AFTER_FAILED_CONNECT = Duration.ofMillis(20);
     private static final Duration FIRST_WRITES = Duration.ofSeconds(20);

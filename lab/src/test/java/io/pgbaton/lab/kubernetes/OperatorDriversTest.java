@@ -123,19 +123,8 @@ abstract class OperatorDriversTest {
     @Test
     @Order(6)
     void shouldContinueAfterAFailover() {
-        // Given
-        String old = ORDERS.primary();
-
         // When
-        SHOP.run(
-                "exec",
-                old,
-                "--container=postgres",
-                "--",
-                "sh",
-                "-c",
-                "kill -QUIT $(head -n 1 /var/lib/postgresql/data/postmaster.pid)");
-        ResourceCluster.await("a new primary", () -> !List.of(old, "").contains(ORDERS.primary()));
+        ORDERS.crashPrimary();
 
         // Then
         awaitWritesOfAllDrivers();

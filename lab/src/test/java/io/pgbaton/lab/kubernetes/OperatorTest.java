@@ -24,6 +24,9 @@ class OperatorTest {
     class Backups extends OperatorBackupTest {}
 
     @Nested
+    class Capture extends OperatorCaptureTest {}
+
+    @Nested
     class Databases extends OperatorDatabasesTest {}
 
     @Nested

@@ -274,6 +274,20 @@ record ResourceCluster(Kubectl kubectl, String name) {
         }
     }
 
+    /** Stops the primary's server as in a crash, and waits until another node has replaced it. */
+    void crashPrimary() {
+        String old = primary();
+        kubectl.run(
+                "exec",
+                old,
+                "--container=postgres",
+                "--",
+                "sh",
+                "-c",
+                "kill -QUIT $(head -n 1 /var/lib/postgresql/data/postmaster.pid)");
+        await("a new primary", () -> !List.of(old, "").contains(primary()));
+    }
+
     int timeline() {
         return Integer.parseInt(
                 psql(

@@ -98,6 +98,7 @@ final class Assessment {
                         ? claimWithoutCandidate(primary, fit)
                         : succession.writesResumeClaim(acts.answer());
         heirs.forEach(heir -> StandbyFitness.recordPromotionRisks(heir, lineup, lead, notes));
+        LogicalSlots.noteUnprotected(primary, notes);
         readiness.defects().forEach(notes::add);
         String first = "If %s died now, %s".formatted(primary.name(), writes.sentence());
         return report(

@@ -15,10 +15,30 @@ import java.util.stream.Collectors;
  * @param names the slots that would be usable if the server were the primary
  * @param failover the slots that were created with {@code failover = true}
  * @param settingsOff the settings that slot synchronization needs and that are off
+ * @param waitsForStandbys whether {@code synchronized_standby_slots} is set
  */
-record LogicalSlots(Set<String> names, Set<String> failover, List<String> settingsOff) {
+record LogicalSlots(
+        Set<String> names,
+        Set<String> failover,
+        List<String> settingsOff,
+        boolean waitsForStandbys) {
 
-    static final LogicalSlots NONE = new LogicalSlots(Set.of(), Set.of(), List.of());
+    static final LogicalSlots NONE = new LogicalSlots(Set.of(), Set.of(), List.of(), false);
+
+    /** Records a finding if the consumers of the primary's failover slots wait for no standby. */
+    static void noteUnprotected(Server primary, Notes notes) {
+        LogicalSlots slots = primary.sight().logicalSlots();
+        if (!slots.failover().isEmpty() && !slots.waitsForStandbys()) {
+            notes.add(
+                    ReadinessFinding.weak(
+                            primary.name(),
+                            "can send changes that no standby has to the consumer of the logical slot %s: set synchronized_standby_slots, or, under pgbaton, set sync_replication_slots in spec.parameters"
+                                    .formatted(
+                                            Words.list(
+                                                    slots.failover().stream().sorted().toList(),
+                                                    "and"))));
+        }
+    }
 
     /**
      * Records a finding for the primary's logical slots that a standby lacks, with the remedy for

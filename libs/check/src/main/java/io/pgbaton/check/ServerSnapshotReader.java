@@ -189,7 +189,9 @@ final class ServerSnapshotReader {
                         .filter(row -> is(rows, row, "failover"))
                         .mapToObj(row -> text(rows, row, "name"))
                         .collect(Collectors.toSet()),
-                column(SLOT_SETTINGS_OFF));
+                column(SLOT_SETTINGS_OFF),
+                ask("select coalesce(current_setting('synchronized_standby_slots', true), '') <> ''")
+                        .isTrue());
     }
 
     /**

@@ -65,11 +65,13 @@ class RemediesTest {
         // Given
         Scene scene = new Scene(2);
         scene.db(1).slots =
-                new LogicalSlots(Set.of("plain", "synced"), Set.of("synced"), List.of());
-        scene.db(2).slots = new LogicalSlots(Set.of(), Set.of(), List.of("hot_standby_feedback"));
+                new LogicalSlots(Set.of("plain", "synced"), Set.of("synced"), List.of(), false);
+        scene.db(2).slots =
+                new LogicalSlots(Set.of(), Set.of(), List.of("hot_standby_feedback"), false);
 
         // Then
         assertThat(findings(scene))
+                .containsOnlyOnce("slot synced: set synchronized_standby_slots")
                 .containsPattern("slot plain, .*: create the slot with failover = true")
                 .containsPattern(
                         "slot synced, .*: set hot_standby_feedback = on and primary_slot_name on");

@@ -42,6 +42,14 @@ public final class DatabaseScript {
     private static final String WAL_LEVEL_GRANT =
             "grant alter system on parameter wal_level to " + Roles.CONTROL + ";\n";
 
+    /** The grants for failover slots, which a cluster that an earlier release created lacks. */
+    private static final String FAILOVER_SLOT_GRANTS =
+"""
+select format('grant alter system on parameter %%s to %s', name) from pg_settings
+ where name in ('sync_replication_slots', 'synchronized_standby_slots') \\gexec
+"""
+                    .formatted(Roles.CONTROL);
+
     private DatabaseScript() {}
 
     /**
@@ -81,7 +89,8 @@ public final class DatabaseScript {
         databases.put(spec.database(), new Database(spec.database(), Roles.APPLICATION, List.of()));
         spec.databases().forEach(database -> databases.put(database.name(), database));
 
-        StringBuilder script = new StringBuilder(WAL_LEVEL_GRANT + "begin;\n");
+        StringBuilder script =
+                new StringBuilder(WAL_LEVEL_GRANT + FAILOVER_SLOT_GRANTS + "begin;\n");
         script.append(
 """
 select format('alter role %%I nologin', rolname) from pg_roles

@@ -94,7 +94,8 @@ final class SimulatedPrimaryFailure {
                         state.heartbeats(),
                         state.lagSeconds(),
                         state.delayed(),
-                        state.limitTooLow()),
+                        state.limitTooLow(),
+                        state.logicalDecoding()),
                 seen.heartbeat(),
                 LONG.toMillis());
     }

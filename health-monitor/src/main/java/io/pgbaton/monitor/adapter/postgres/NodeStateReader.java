@@ -30,8 +30,9 @@ final class NodeStateReader {
             String systemIdentifier,
             List<String> pendingRestart,
             @Nullable String promised,
+            NodeState.@Nullable LogicalDecoding logicalDecoding,
             Readable readable) {
-        static final Slow UNKNOWN = new Slow("", List.of(), null, Readable.LEAST);
+        static final Slow UNKNOWN = new Slow("", List.of(), null, null, Readable.LEAST);
     }
 
     /** Returns the slowly changing values from the result of a full probe. */
@@ -42,6 +43,7 @@ final class NodeStateReader {
                 text(rows, "system_identifier", ""),
                 List.copyOf(pending),
                 optional(rows, "promised"),
+                logicalDecoding(json(rows, "decoding")),
                 new Readable(truth(rows, "can_promised"), truth(rows, "can_heartbeats")));
     }
 
@@ -72,7 +74,8 @@ final class NodeStateReader {
                 heartbeats,
                 recovering ? lag(heartbeats, now) : null,
                 truth(rows, "delayed"),
-                truth(rows, "limit_too_low"));
+                truth(rows, "limit_too_low"),
+                slow.logicalDecoding());
     }
 
     /** Returns when the session last loaded the configuration files, as text. */
@@ -110,6 +113,25 @@ final class NodeStateReader {
                             row.path("lag").asLong(0)));
         }
         return List.copyOf(senders);
+    }
+
+    private static NodeState.@Nullable LogicalDecoding logicalDecoding(JsonNode row) {
+        if (row.isMissingNode()) {
+            return null;
+        }
+        List<NodeState.LogicalSlot> slots = new ArrayList<>();
+        for (JsonNode slot : row.path("slots")) {
+            slots.add(
+                    new NodeState.LogicalSlot(
+                            slot.path("slot_name").asText(),
+                            slot.path("failover").asBoolean(),
+                            slot.path("synced").asBoolean(),
+                            slot.path("invalidation_reason").isNull()));
+        }
+        return new NodeState.LogicalDecoding(
+                row.path("list").asText(),
+                row.path("synchronizing").asBoolean(),
+                List.copyOf(slots));
     }
 
     private static Map<String, Instant> heartbeats(JsonNode rows) {

@@ -71,7 +71,13 @@ final class ProbeConnection {
             }
             // The node was promoted during the query, or a table or privilege is gone. Retry with
             // the minimal query.
-            slow = new Slow(slow.systemIdentifier(), slow.pendingRestart(), null, Readable.LEAST);
+            slow =
+                    new Slow(
+                            slow.systemIdentifier(),
+                            slow.pendingRestart(),
+                            null,
+                            null,
+                            Readable.LEAST);
             nextFull = Math.min(nextFull, lastFull + FULL_EACH);
             onProgress.run();
             return askOnce(timeout, onProgress);

@@ -55,6 +55,12 @@ final class ProbeQuery {
             ,
             (select system_identifier::text from pg_control_system()) as system_identifier,
             (select json_agg(name)::text from pg_settings where pending_restart) as pending,
+            case when current_setting('synchronized_standby_slots', true) is not null then \
+            json_build_object('list', current_setting('synchronized_standby_slots', true), \
+            'synchronizing', current_setting('sync_replication_slots', true) = 'on' \
+            and current_setting('hot_standby_feedback') = 'on', \
+            'slots', (select json_agg(s order by slot_name) from pg_get_replication_slots() s \
+            where slot_type = 'logical' and not temporary and slot_name !~ '^pgbaton_'))::text end as decoding,
             has_table_privilege('pg_catalog.pg_file_settings', 'select') and \
             has_function_privilege('pg_catalog.pg_show_all_file_settings()', 'execute') \
             as can_promised,

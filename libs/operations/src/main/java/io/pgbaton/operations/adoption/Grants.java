@@ -155,8 +155,8 @@ public final class Grants {
 
     /**
      * Returns whether the only effect of omitting the grant is that a check reports its result as
-     * unknown, that subscriptions get the standbys' timeout, that nodes wait for etcd, or that
-     * {@code pgbaton cluster remove} is refused.
+     * unknown, that logical consumers are not managed, that subscriptions get the standbys'
+     * timeout, that nodes wait for etcd, or that {@code pgbaton cluster remove} is refused.
      */
     private static boolean isOptional(Grant grant) {
         return Stream.of(
@@ -168,6 +168,8 @@ public final class Grants {
                         "pgbaton.removed",
                         "pgbaton.topology",
                         "pgbaton.start_override",
+                        "terminate_consumers",
+                        "synchronized_standby_slots",
                         "wal_receiver_timeout")
                 .anyMatch(grant.statement()::contains);
     }

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param rejoins the old primaries that have rejoined in this epoch
  * @param toReclone the epoch in which a node's WAL diverged or may have diverged, by node name
  *     (I13)
+ * @param slots the primary's logical replication slots, from PostgreSQL 17 on
  * @param alerts the firing alerts
  * @param notes what could not be determined, and why
  */
@@ -70,6 +71,7 @@ public record ClusterStatus(
         List<Rejoin> rejoins,
         SortedMap<String, Epoch> toReclone,
         List<NodeLine> nodes,
+        List<SlotLine> slots,
         List<PoolLine> pools,
         List<VantageLine> vantages,
         List<FiringAlert> alerts,
@@ -148,6 +150,20 @@ public record ClusterStatus(
                     upstream,
                     why,
                     replayBytes);
+        }
+    }
+
+    /**
+     * A logical replication slot of the primary.
+     *
+     * @param reason why the slot is not synchronized; null if it is
+     */
+    public record SlotLine(String slot, State state, @Nullable String reason) {
+
+        /** Whether the slot's consumer would survive a change of primary. */
+        public enum State {
+            SYNCHRONIZED,
+            NOT_SYNCHRONIZED
         }
     }
 

@@ -108,6 +108,9 @@ public final class StatusReader {
                 rejoins(store, topology, cluster),
                 toReclone(store, cluster),
                 lines,
+                spec == null || topology == null
+                        ? List.of()
+                        : SlotLines.of(seen, spec, topology, journal, now),
                 poolLines(cluster, applied(store, cluster), spec),
                 vantages(monitors, spec),
                 alerts(store, cluster),
@@ -165,6 +168,7 @@ public final class StatusReader {
                 List.of(),
                 new TreeMap<>(),
                 NodeLines.of(seen, null, null, null, now),
+                List.of(),
                 poolLines(cluster, Map.of(), null),
                 vantages.stream()
                         .map(v -> new ClusterStatus.VantageLine(v, List.of("answers"), null))

@@ -319,6 +319,7 @@ class HeadlineTest {
                 List.of(),
                 new TreeMap<>(),
                 nodes,
+                List.of(),
                 pools,
                 List.of(),
                 alerts,
