@@ -134,6 +134,11 @@ public final class Lab implements AutoCloseable {
         }
     }
 
+    /** Returns the addresses of a host's servers. */
+    public Set<String> addresses(String host) {
+        return hosts.addresses(host);
+    }
+
     private Map<String, String> hostsByAddress() {
         Map<String, String> byAddress = new LinkedHashMap<>();
         hosts().forEach(

@@ -35,13 +35,14 @@ final class ComponentWatch {
     private final DeciderContext decider;
     private final ClusterSpec spec;
     private final Timers since;
-    private volatile Registered registered = new Registered(Map.of(), 0, Set.of(), Map.of(), false);
+    private volatile Registered registered =
+            new Registered(Map.of(), List.of(), Set.of(), Map.of(), false);
     private volatile Set<String> filling = Set.of();
     private volatile Set<String> learners = Set.of();
 
     private record Registered(
             Map<String, String> monitors,
-            int coordinators,
+            List<Member> coordinators,
             Set<String> poolsUnled,
             Map<String, PoolRecord> pools,
             boolean untold) {}
@@ -109,7 +110,9 @@ final class ComponentWatch {
         registered =
                 new Registered(
                         monitors,
-                        store.list(Key.coordinatorsPrefix()).entries().size(),
+                        store.list(Key.coordinatorsPrefix()).entries().stream()
+                                .map(entry -> store.read(entry, Member.class).value())
+                                .toList(),
                         poolsWithoutConfigurator(store),
                         pools(store),
                         store.get(ReceiverKeys.sender()).isEmpty()
@@ -200,7 +203,7 @@ final class ComponentWatch {
         return new ComponentStatus(
                 registered.monitors(),
                 decider.evidence().overloadedVantages(),
-                registered.coordinators(),
+                registered.coordinators().size(),
                 health.reachable().size() + health.unreachable().size(),
                 health.unreachable(),
                 filling,
@@ -210,6 +213,11 @@ final class ComponentWatch {
                 decider.events().deliveryError().orElse(null),
                 down,
                 shut,
-                paused);
+                paused,
+                new ComponentStatus.Addresses(
+                        health.reachable().stream()
+                                .filter(member -> !learners.contains(member))
+                                .toList(),
+                        registered.coordinators()));
     }
 }

@@ -124,7 +124,8 @@ class FindingsPropertyTest {
                             ? Map.of("main", "does not answer: refused")
                             : Map.of(),
                     missing.contains(Part.DOOR) ? Map.of("main", NO_ANSWER) : Map.of(),
-                    missing.contains(Part.RESUME) ? Map.of("main", List.of("orders")) : Map.of());
+                    missing.contains(Part.RESUME) ? Map.of("main", List.of("orders")) : Map.of(),
+                    ComponentStatus.Addresses.NONE);
         }
 
         /**

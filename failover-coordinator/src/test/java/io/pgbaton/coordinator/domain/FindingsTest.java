@@ -160,7 +160,8 @@ class FindingsTest {
                         null,
                         Map.of(),
                         Map.of(),
-                        Map.of());
+                        Map.of(),
+                        ComponentStatus.Addresses.NONE);
 
         // When
         List<Finding> found =
@@ -212,7 +213,8 @@ class FindingsTest {
                         null,
                         Map.of(),
                         Map.of(),
-                        Map.of());
+                        Map.of(),
+                        ComponentStatus.Addresses.NONE);
 
         // When
         FailureForecast outlook =

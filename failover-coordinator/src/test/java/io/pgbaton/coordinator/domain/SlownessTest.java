@@ -254,7 +254,8 @@ class SlownessTest {
                         null,
                         Map.of(),
                         Map.of(),
-                        Map.of());
+                        Map.of(),
+                        ComponentStatus.Addresses.NONE);
         return Findings.of(
                 SPEC,
                 TOPOLOGY,

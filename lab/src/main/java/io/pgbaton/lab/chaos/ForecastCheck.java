@@ -16,7 +16,8 @@ final class ForecastCheck {
 
     /** The effects with which a forecast does not promise that writes continue. */
     private static final Pattern WARNING =
-            Pattern.compile("writes (then )?wait|no standby can be promoted|may hang");
+            Pattern.compile(
+                    "writes (then )?wait|no standby can be promoted|may hang|result is unknown");
 
     private final Supplier<String> status;
     private final Consumer<String> notes;

@@ -2,6 +2,7 @@ package io.pgbaton.lab.cluster;
 
 import io.pgbaton.lab.Lab;
 import io.pgbaton.lab.LabPlan.Extra;
+import io.pgbaton.lab.distance.Region;
 import io.pgbaton.lab.host.RunFolder;
 import io.pgbaton.lab.server.AgentScript;
 import io.pgbaton.lab.server.PgBouncerServer;
@@ -11,6 +12,9 @@ import io.pgbaton.lab.server.Secrets;
 import io.pgbaton.lab.server.Secrets.Role;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Generates the cluster file for the lab's cluster. */
 public final class LabClusterFile {
@@ -44,6 +48,7 @@ public final class LabClusterFile {
                                         lab.run(),
                                         cluster.name(),
                                         cluster.nodes(),
+                                        _ -> REGIONS.getFirst(),
                                         "0s",
                                         "  pools:\n"
                                                 + pgbouncer(
@@ -103,12 +108,48 @@ public final class LabClusterFile {
                 lab.run(),
                 CLUSTER,
                 lab.nodes(),
+                node -> region(lab, node),
                 blockAfter,
-                lab.restartScript().section()
+                regions(lab)
+                        + lab.restartScript().section()
                         // Patroni's nodes archive without pgbaton-archive, which a backup section
                         // requires.
                         + (lab.plan().has(Extra.PATRONI) ? "" : lab.repository().section())
                         + pools(lab, secrets));
+    }
+
+    /** Returns a host's region. A fourth node has its own, unless the lab simulates distances. */
+    public static String region(Lab lab, String host) {
+        int node = lab.plan().nodeNames().indexOf(host);
+        return REGIONS.get(
+                node < 0 || lab.plan().roundTrip() > 0 ? Region.of(host).number() - 1 : node);
+    }
+
+    /** Returns the hosts of a region that run a node, etcd, a health-monitor or a coordinator. */
+    public static List<String> hostsIn(Lab lab, String region) {
+        return lab.hosts().stream()
+                .filter(
+                        host ->
+                                lab.plan().nodeNames().contains(host)
+                                        || host.matches("(etcd|monitor|coordinator).*"))
+                .filter(host -> region(lab, host).equals(region))
+                .toList();
+    }
+
+    private static String regions(Lab lab) {
+        Set<String> ofNodes =
+                lab.nodes().stream().map(PostgresServer::address).collect(Collectors.toSet());
+        return REGIONS.subList(0, Region.COUNT).stream()
+                .map(
+                        region ->
+                                region
+                                        + ": "
+                                        + hostsIn(lab, region).stream()
+                                                .flatMap(host -> lab.addresses(host).stream())
+                                                .filter(address -> !ofNodes.contains(address))
+                                                .sorted()
+                                                .toList())
+                .collect(Collectors.joining(", ", "  regions: { ", " }\n"));
     }
 
     /**
@@ -121,6 +162,7 @@ public final class LabClusterFile {
             RunFolder run,
             String name,
             List<PostgresServer> nodes,
+            UnaryOperator<String> regionOf,
             String blockAfter,
             String more) {
         Secrets secrets = new Secrets(run);
@@ -133,7 +175,7 @@ public final class LabClusterFile {
                                     node.name(),
                                     node.address(),
                                     PostgresServer.PORT,
-                                    REGIONS.get(nodes.indexOf(node))));
+                                    regionOf.apply(node.name())));
         }
         return """
         apiVersion: pgbaton.io/v1

@@ -23,7 +23,8 @@ class SmallClusterTest {
         // When
         ClusterSpec spec =
                 ClusterSpecReader.read(
-                        LabClusterFile.streaming(run, cluster.name(), cluster.nodes(), "0s", ""),
+                        LabClusterFile.streaming(
+                                run, cluster.name(), cluster.nodes(), _ -> "eu-west", "0s", ""),
                         "cluster-30.yaml");
 
         // Then

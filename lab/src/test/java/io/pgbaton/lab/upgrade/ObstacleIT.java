@@ -142,6 +142,11 @@ class ObstacleIT {
                             "alter system set max_wal_senders = 3;",
                             List.of("max_wal_senders is 3, 4 are needed"),
                             "alter system reset max_wal_senders;");
+            case LOCK_TABLE ->
+                    new Case(
+                            "alter system set max_locks_per_transaction = 100;",
+                            List.of("max_locks_per_transaction is 100"),
+                            "alter system reset max_locks_per_transaction;");
             case FEW_WORKERS ->
                     new Case(
                             "alter system set max_logical_replication_workers = 1;",
@@ -297,7 +302,8 @@ class ObstacleIT {
 
     private static void apply(UpgradePrecheck obstacle, String statements) {
         switch (obstacle) {
-            case NOT_LOGICAL, FEW_SLOTS, FEW_SENDERS, FEW_WORKERS -> restartWith(statements);
+            case NOT_LOGICAL, FEW_SLOTS, FEW_SENDERS, FEW_WORKERS, LOCK_TABLE ->
+                    restartWith(statements);
             default -> asSuperuser(statements + "\nselect pg_reload_conf();\n");
         }
     }

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.spec.DrainPolicy;
 import io.pgbaton.cluster.spec.Hosts;
 import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.cluster.spec.Reads;
+import io.pgbaton.cluster.spec.Regions;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.operations.readiness.AllowedDifferences;
 import io.pgbaton.operations.readiness.ClientTimeouts;
@@ -122,7 +123,8 @@ final class ServerRules {
                 DrainPolicy.DEFAULT,
                 null,
                 List.of(),
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                Regions.NONE);
     }
 
     private ClusterSpec.Node node(Server server) {

@@ -2,6 +2,7 @@ package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.operations.pod.PodReport;
@@ -193,7 +194,10 @@ public final class ManagedCluster {
                                                 adopted,
                                                 stored.map(MountedFiles.Stored::version)
                                                         .orElse(null))),
-                topology.flatMap(known -> placement.examine(names.cluster(), known, pods))
+                topology.flatMap(
+                                known ->
+                                        placement.examine(
+                                                names.cluster(), known, pods, whenShort(blueprint)))
                         .orElse(null),
                 backups);
     }
@@ -251,5 +255,11 @@ public final class ManagedCluster {
                 .statefulSet(names.namespace(), name, names.labels())
                 .map(set -> PodGroup.of(set, pods))
                 .orElse(PodGroup.NONE);
+    }
+
+    private static ClusterSpec.WhenShort whenShort(Blueprint blueprint) {
+        return "degrade".equals(blueprint.spec().durability().get("whenShort"))
+                ? ClusterSpec.WhenShort.DEGRADE
+                : ClusterSpec.WhenShort.BLOCK;
     }
 }

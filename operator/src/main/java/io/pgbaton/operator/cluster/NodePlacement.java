@@ -2,6 +2,7 @@ package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.operations.status.PlacementForecast;
 import io.pgbaton.operator.objects.Names;
 import io.pgbaton.operator.placement.Placement;
@@ -26,7 +27,8 @@ final class NodePlacement {
      * Returns why the loss of the primary's host or zone may prevent a failover, and stores that
      * for {@code pgbaton status}.
      */
-    Optional<Finding> examine(String cluster, Topology topology, List<Pod> pods) {
+    Optional<Finding> examine(
+            String cluster, Topology topology, List<Pod> pods, ClusterSpec.WhenShort whenShort) {
         Placement placement = plane.hosts().placement().orElse(null);
         if (placement == null) {
             return Optional.of(
@@ -34,18 +36,15 @@ final class NodePlacement {
                             "HostsUnknown",
                             "The operator has not been able to list the Kubernetes nodes yet."));
         }
-        Optional<SharedFate.Weakness> weakness =
+        SharedFate fate =
                 new SharedFate(
-                                placement,
-                                plane.installation().etcd().size(),
-                                topology,
-                                Names.podsOf(Names.POSTGRES, pods))
-                        .find();
+                        placement,
+                        plane.installation().etcd().size(),
+                        topology,
+                        Names.podsOf(Names.POSTGRES, pods));
         new PlacementForecast(plane.store(), cluster)
-                .update(
-                        topology.epoch(),
-                        weakness.map(SharedFate.Weakness::loss).stream().toList());
-        return weakness.map(SharedFate.Weakness::condition);
+                .update(topology.epoch(), fate.losses(whenShort));
+        return fate.condition();
     }
 
     /**

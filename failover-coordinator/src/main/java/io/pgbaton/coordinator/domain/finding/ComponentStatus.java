@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.domain.finding;
 
+import io.pgbaton.cluster.store.Member;
 import io.pgbaton.events.PoolObserved;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param poolsDown for each pool that no vantage can reach, the reason
  * @param poolsShut for each pool through which new logins fail, the result of those logins
  * @param poolsPaused for each pool, the paused databases
+ * @param addresses where the running etcd members and coordinators are
  */
 public record ComponentStatus(
         Map<String, String> monitors,
@@ -39,13 +41,35 @@ public record ComponentStatus(
         @Nullable String kafkaTrouble,
         Map<String, String> poolsDown,
         Map<String, PoolObserved.Logins> poolsShut,
-        Map<String, List<String>> poolsPaused) {
+        Map<String, List<String>> poolsPaused,
+        Addresses addresses) {
+
+    /**
+     * The addresses of the components that a failover needs, besides the health-monitors.
+     *
+     * @param etcdVoters the etcd members that respond and count toward the quorum
+     */
+    public record Addresses(List<String> etcdVoters, List<Member> coordinators) {
+        public static final Addresses NONE = new Addresses(List.of(), List.of());
+    }
 
     /** The value to use when nothing is known about the components. */
     public static final ComponentStatus UNKNOWN =
             new ComponentStatus(
-                    Map.of(), Set.of(), 0, 0, List.of(), Set.of(), Set.of(), Set.of(), false, null,
-                    Map.of(), Map.of(), Map.of());
+                    Map.of(),
+                    Set.of(),
+                    0,
+                    0,
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    Set.of(),
+                    false,
+                    null,
+                    Map.of(),
+                    Map.of(),
+                    Map.of(),
+                    Addresses.NONE);
 
     /** Returns the number of etcd members that count toward the quorum. */
     int etcdVoters() {

@@ -99,6 +99,11 @@ public record Forecast(
                 primary(
                         successions.apply(
                                 SimulatedPrimaryFailure.of(topology.primary(), evidence))));
+        boolean replaced = !losses.getFirst().noSuccessor();
+        losses.addAll(
+                mergeByEffect(
+                        new RegionForecast(spec, topology, parts, following, telling())
+                                .losses(replaced)));
         losses.addAll(mergeByEffect(others()));
         return new FailureForecast(topology.epoch(), losses);
     }
@@ -249,7 +254,8 @@ public record Forecast(
         losses.forEach(
                 loss ->
                         parts.computeIfAbsent(
-                                        new FailureForecast.Loss("", loss.harm(), loss.then()),
+                                        new FailureForecast.Loss(
+                                                "", loss.harm(), loss.then(), loss.noSuccessor()),
                                         same -> new ArrayList<>())
                                 .add(loss.part()));
         return parts.entrySet().stream()
@@ -258,7 +264,8 @@ public record Forecast(
                                 new FailureForecast.Loss(
                                         String.join(" or ", same.getValue()),
                                         same.getKey().harm(),
-                                        same.getKey().then()))
+                                        same.getKey().then(),
+                                        same.getKey().noSuccessor()))
                 .toList();
     }
 }

@@ -27,6 +27,8 @@ public enum FaultKind {
     HOST_FREEZE(1, 6, 30, true, PRIMARY),
     /** The primary's host is disconnected from the network, and later reconnected. */
     HOST_VANISH(2, 6, 15, true, PRIMARY),
+    /** All hosts of one region are disconnected from the network, and later reconnected. */
+    REGION_LOSS(5, 7, 15, true, PRIMARY, STANDBY, ETCD, COORDINATOR, MONITOR),
     /** The standbys cannot reach the primary, but all other hosts can. */
     PRIMARY_CUT_FROM_STANDBYS(2, 4, 7, false, PRIMARY),
     /** The health-monitors cannot reach the primary, but its standbys can. */

@@ -31,6 +31,7 @@ public final class Faults {
             case HOST_KILL -> HostFaults.kill(roles);
             case HOST_FREEZE -> HostFaults.freeze(planned, roles);
             case HOST_VANISH -> HostFaults.vanish(planned, roles);
+            case REGION_LOSS -> HostFaults.region(planned, roles);
             case RESTART_WITHOUT_ETCD -> HostFaults.restartWithoutEtcd(planned, roles);
             case STANDBY_LOST_FIRST -> HostFaults.standbyFirst(planned, roles);
             case PRIMARY_CUT_FROM_STANDBYS -> LinkFaults.cutFromStandbys(roles);

@@ -1,6 +1,7 @@
 package io.pgbaton.lab.chaos.fault;
 
 import io.pgbaton.lab.Lab;
+import io.pgbaton.lab.cluster.LabClusterFile;
 import io.pgbaton.lab.cluster.StoredTopologies;
 import io.pgbaton.lab.host.Await;
 import io.pgbaton.lab.host.LabFailure;
@@ -40,6 +41,23 @@ final class HostFaults {
         String node = roles.primary();
         return new Fault(node, List.of(node), () -> lab.cut(node), () -> lab.heal(node))
                 .losing(node, outlastsDetection(planned));
+    }
+
+    /** Returns a fault that disconnects the primary's region, or that of a standby. */
+    static Fault region(PlannedFault planned, ClusterRoles roles) {
+        Lab lab = roles.lab();
+        String node =
+                planned.chance(0.5)
+                        ? roles.primary()
+                        : roles.standbys().get(planned.oneOf(roles.standbys().size()));
+        String region = LabClusterFile.region(lab, node);
+        List<String> hosts = LabClusterFile.hostsIn(lab, region);
+        return new Fault(
+                        String.join(", ", hosts),
+                        hosts.stream().filter(lab.plan().nodeNames()::contains).toList(),
+                        () -> hosts.forEach(lab::cut),
+                        () -> hosts.forEach(lab::heal))
+                .losing("the region " + region, true);
     }
 
     /** A shorter silence tests a false alarm, so it must not be prolonged until a failover. */

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowedDifferences names of intended differences between the primary and its standbys,
  *     which are not reported
  * @param parameters the PostgreSQL parameters of all nodes, by their names in lower case
+ * @param regions the locations of the hosts that run no node
  */
 public record ClusterSpec(
         String name,
@@ -47,7 +48,8 @@ public record ClusterSpec(
         DrainPolicy drain,
         @Nullable Sites sites,
         List<String> allowedDifferences,
-        SortedMap<String, String> parameters) {
+        SortedMap<String, String> parameters,
+        Regions regions) {
 
     /** Creates the specification of a cluster with plain streaming replication and no backups. */
     public ClusterSpec(
@@ -78,7 +80,8 @@ public record ClusterSpec(
                 DrainPolicy.DEFAULT,
                 null,
                 List.of(),
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                Regions.NONE);
     }
 
     /** The software that performs failovers: pgbaton itself ({@code STREAMING}) or Patroni. */
@@ -438,7 +441,8 @@ public record ClusterSpec(
                 drain,
                 both,
                 allowedDifferences,
-                parameters);
+                parameters,
+                regions);
     }
 
     /**

@@ -151,7 +151,8 @@ public final class ClusterSpecReader {
                         DrainPolicy.read(section),
                         null,
                         allowedDifferences(section),
-                        Parameters.read(section));
+                        Parameters.read(section),
+                        Regions.read(section));
         section.reportUnknownKeys();
         return sites.validatedLocalView(spec);
     }

@@ -33,6 +33,8 @@ final class PatroniReader {
                     "two sites are supported only with engine: streaming; remove the section",
                     "parameters",
                     "use patronictl edit-config; remove the section",
+                    "regions",
+                    "pgbaton does not know the regions of Patroni's members; remove the section",
                     "rejoin",
                     "Patroni rejoins old primaries itself; remove the section");
 
@@ -96,7 +98,8 @@ final class PatroniReader {
                         DrainPolicy.read(spec),
                         null,
                         ClusterSpecReader.allowedDifferences(spec),
-                        Collections.emptySortedMap());
+                        Collections.emptySortedMap(),
+                        Regions.NONE);
         spec.reportUnknownKeys();
         return read;
     }

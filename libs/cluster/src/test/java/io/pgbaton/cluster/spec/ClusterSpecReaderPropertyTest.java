@@ -143,7 +143,8 @@ class ClusterSpecReaderPropertyTest {
                 new TreeMap<>(
                         random.nextBoolean()
                                 ? Map.of()
-                                : Map.of("work_mem", random.nextInt(99) + "MB", "jit", "off")));
+                                : Map.of("work_mem", random.nextInt(99) + "MB", "jit", "off")),
+                Regions.NONE);
     }
 
     private static Backup backup(Random random, String cluster) {

@@ -52,6 +52,7 @@ final class SchemaSamples {
                   credentials: { user: p, passwordFile: /p } }
             allowedDifferences: [timezone]
             parameters: {}
+            regions: {}
             backup: { engine: pgbackrest, repository: /repository, stanza: main, schedule: 0 1 * * *,
               incremental: 0 5 * * *, from: standby, drills: 0 4 * * 0, timeZone: Europe/Berlin, keep: 3 }
             """;

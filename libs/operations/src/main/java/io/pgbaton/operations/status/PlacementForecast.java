@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would happen if the primary's host or zone failed. The operator stores this, because only it
- * knows where all pods run.
+ * What would happen if the primary's host, or a zone, failed. The operator stores this, because
+ * only it knows where all pods run.
  */
 public record PlacementForecast(Store store, String cluster) {
 
@@ -26,7 +26,7 @@ public record PlacementForecast(Store store, String cluster) {
     /**
      * Stores the forecast for the primary of an epoch, unless it is unchanged.
      *
-     * @param losses the losses of a host or zone that would not be failed over
+     * @param losses the losses of a host or zone that would do harm
      */
     public void update(Epoch epoch, List<Loss> losses) {
         FailureForecast forecast = new FailureForecast(epoch, losses);
