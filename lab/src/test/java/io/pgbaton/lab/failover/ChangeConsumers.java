@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /**
  * Runs pg_recvlogical and Debezium's embedded engine with the settings of
  * docs/operate/change-data-capture.md. Both read the rows of {@link LoadClient}, and reconnect by
- * themselves.
+ * themselves. Debezium accepts only one host, so it connects through the pool.
  */
 final class ChangeConsumers implements AutoCloseable {
 
@@ -68,9 +68,9 @@ final class ChangeConsumers implements AutoCloseable {
                         publication.autocreate.mode=disabled
                         snapshot.mode=no_data
                         database.hostname=%s
+                        database.port=6432
                         database.dbname=orders
                         database.user=%s
-                        driver.targetServerType=primary
                         errors.max.retries=-1
                         status.update.interval.ms=1000
                         offset.flush.interval.ms=1000
@@ -78,10 +78,11 @@ final class ChangeConsumers implements AutoCloseable {
                         converter.schemas.enable=false
                         """
                                 .formatted(
-                                        hosts,
-                                        Role.REPLICATION.user(),
+                                        lab.pgbouncer().address(),
+                                        Role.APP.user(),
                                         directory.resolve("offsets"))));
-        settings.setProperty("database.password", password);
+        settings.setProperty(
+                "database.password", lab.nodes().getFirst().secrets().password(Role.APP));
         engine =
                 DebeziumEngine.create(Json.class)
                         .using(settings)

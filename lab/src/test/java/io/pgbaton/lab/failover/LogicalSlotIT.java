@@ -59,7 +59,7 @@ class LogicalSlotIT {
         inOrders(
                 """
                 create table %1$s (id bigint primary key); alter table %1$s owner to app;
-                grant select on %1$s to pgbaton_repl; create publication changes for table %1$s;
+                alter role app replication; create publication changes for table %1$s;
                 select pg_create_logical_replication_slot('recvlogical', 'test_decoding', failover => true)"""
                         .formatted(LoadClient.TABLE));
         consumers = new ChangeConsumers(lab);
