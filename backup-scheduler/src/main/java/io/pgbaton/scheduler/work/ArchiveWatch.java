@@ -113,7 +113,6 @@ final class ArchiveWatch implements Runnable {
             List.of(
                             AlertKind.ARCHIVE_BEHIND,
                             AlertKind.BACKUP_FAILED,
-                            AlertKind.DRILL_FAILED,
                             AlertKind.WAL_CHECK_FAILED,
                             AlertKind.WAL_MISSING)
                     .forEach(context::clear);

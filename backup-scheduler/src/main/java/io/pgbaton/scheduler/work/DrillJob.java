@@ -9,6 +9,7 @@ import io.pgbaton.backup.restore.Heartbeats;
 import io.pgbaton.backup.restore.Restore;
 import io.pgbaton.backup.restore.RestoreGoal;
 import io.pgbaton.backup.restore.Restored;
+import io.pgbaton.backup.restore.SharedRepository;
 import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.alert.AlertKind;
@@ -39,6 +40,15 @@ final class DrillJob implements Job {
     @Override
     public BackupRun run(
             ClusterSpec spec, Topology topology, BackupRun run, Consumer<String> progress) {
+        if (spec.isRemote(topology.primary())
+                && !SharedRepository.receivesWalOf(
+                        context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT)) {
+            // Separate repositories are a valid setup, so this raises no alert.
+            context.clear(AlertKind.DRILL_FAILED);
+            return run.failed(
+                    context.clock().instant(),
+                    "this site's repository does not receive the active site's WAL; run the drill at that site");
+        }
         Instant last =
                 Heartbeats.newest(context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT)
                         .orElseGet(context.clock()::instant);

@@ -18,6 +18,7 @@ import io.pgbaton.operations.mirror.EtcdMirror;
 import io.pgbaton.scheduler.domain.RunPlan;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,17 +79,18 @@ final class SchedulerTerm implements Runnable {
     }
 
     /**
-     * Starts any run that is due, except during a failover, switchover or in-place restore, or at a
-     * standby site.
+     * Starts any run that is due, except during a failover, switchover or in-place restore. A
+     * standby site runs only drills.
      */
     private void startDueRuns(ClusterView now) {
         ClusterSpec spec = now.spec();
         Versioned<Topology> topology = now.topology();
         Backup backup = spec == null ? null : spec.backup();
-        if (spec == null || backup == null || topology == null || now.lacksStablePrimary()) {
+        if (spec == null || backup == null || topology == null || now.isChangingPrimary()) {
             return;
         }
-        for (RunKind kind : RunKind.values()) {
+        for (RunKind kind :
+                now.hasRemotePrimary() ? List.of(RunKind.DRILL) : List.of(RunKind.values())) {
             boolean bare =
                     kind == RunKind.BACKUP && places.needsFirstBackup(backup, now.majorUpgrade());
             // The cache only tells whether there is work; the work itself starts from etcd's data.
@@ -155,7 +157,7 @@ final class SchedulerTerm implements Runnable {
     /** A switchover interrupts a backup before its new epoch is sealed, so that counts too. */
     static boolean movedSince(Topology began, ClusterView now) {
         Versioned<Topology> sealed = now.topology();
-        return now.lacksStablePrimary()
+        return now.isChangingPrimary()
                 || (sealed != null && !sealed.value().epoch().equals(began.epoch()));
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         header =
-                "Show the active site, the standby site's lag, and up to what time its data is complete.",
+                "Show the active site, whether the other could take over, and how much that would lose.",
         description = {
             "",
             "The output is what this site's failover-coordinator observed in the last few seconds.",
@@ -48,7 +48,9 @@ final class SiteStatusCommand extends ClusterCommand {
         if (top().json()) {
             top().printJson(report);
         } else {
-            top().out().println(report.describe(now()) + "\n\n" + nodes(report));
+            top().out().println(report.describe(now()));
+            report.describeTakeover(now()).ifPresent(top().out()::println);
+            top().out().println("\n" + nodes(report));
             report.lost().forEach(line -> top().out().println("\nSaved data: " + line));
         }
         return report.validAt(now()) ? 0 : 1;

@@ -91,7 +91,8 @@ class SiteCommandsTest {
                         true,
                         CommandConsole.NOW.minusSeconds(600),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        null));
 
         // When
         int exit = console.run("site", "status");

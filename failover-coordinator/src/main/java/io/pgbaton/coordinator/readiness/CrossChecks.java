@@ -97,6 +97,7 @@ final class CrossChecks {
         targets.removeIf(
                 node ->
                         node.equals(source)
+                                || (spec.isRemote(node) && spec.isRemote(source))
                                 || !(node.equals(primary) || spec.nodeOrThrow(node).promotable()));
         return targets;
     }

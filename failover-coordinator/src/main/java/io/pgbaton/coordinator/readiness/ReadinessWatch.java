@@ -21,10 +21,12 @@ import io.pgbaton.operations.readiness.Readiness;
 import io.pgbaton.operations.readiness.ReadinessFinding;
 import io.pgbaton.operations.readiness.ReplicationLogins;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +36,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +77,7 @@ public final class ReadinessWatch {
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private final Backoff confirmations = new Backoff(SOON, WHILE_UNWELL);
     private volatile Found last;
+    private volatile @Nullable Instant checkedAt;
 
     /** Whether a new check has been requested ahead of schedule. */
     private volatile boolean wanted;
@@ -185,6 +190,11 @@ public final class ReadinessWatch {
         return last.readiness();
     }
 
+    /** Returns when the last readiness check began, or empty if none has ended. */
+    public Optional<Instant> lastCheckedAt() {
+        return Optional.ofNullable(checkedAt);
+    }
+
     /** Returns a forecast of the next failover, corrected by the last readiness check. */
     public Forecast.Succession adjustForecast(Forecast.Succession succession) {
         Found found = last;
@@ -224,6 +234,7 @@ public final class ReadinessWatch {
             return;
         }
         long began = nanos.getAsLong();
+        Instant beganAt = context.clock().instant();
         boolean awaited = wanted;
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
         ClusterSpec spec = context.spec();
@@ -231,8 +242,12 @@ public final class ReadinessWatch {
         onEach(
                 spec.nodes().stream().map(ClusterSpec.Node::name).toList(),
                 (name, before) -> read(spec.nodeOrThrow(name), before, rehearsal, answering));
+        List<ReadinessFinding> unread =
+                spec.isRemote(primary) ? readOtherSite(answering) : List.of();
         Set<String> tested = nodesToTest(promise, answering.keySet(), awaited);
-        onEach(tested, (name, before) -> rehearse(name, before, rehearsal));
+        onEach(
+                tested.stream().filter(name -> !spec.isRemote(name)).toList(),
+                (name, before) -> rehearse(name, before, rehearsal));
         Map<String, NodeFitness> nodes = new TreeMap<>();
         List<ReadinessFinding> tried = new ArrayList<>();
         new TreeMap<>(seen)
@@ -247,11 +262,41 @@ public final class ReadinessWatch {
                 across.testReplicationLogins(answering.keySet(), tested, primary, last.logins());
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
-                        .and(across.findDifferences(answering, primary, awaited));
+                        .and(across.findDifferences(answering, primary, awaited))
+                        .and(new Readiness(List.of(), new TreeMap<>(), unread));
         Readiness before = last.readiness();
         tell(before, found);
         last = new Found(found, logins, began, interval(before, found));
+        checkedAt = beganAt;
         wanted = false;
+    }
+
+    /**
+     * Adds the profiles of the active site's nodes, with which this site's are compared and test
+     * their logins. Returns what cannot be checked because a node does not respond.
+     */
+    private List<ReadinessFinding> readOtherSite(Map<String, NodeProfile> answering) {
+        ClusterSpec spec = context.spec();
+        return spec.remoteNodes().stream()
+                .gather(
+                        Gatherers.mapConcurrent(
+                                spec.remoteNodes().size(),
+                                node -> {
+                                    try {
+                                        answering.put(
+                                                node.name(),
+                                                reader.read(dialer, spec, node).profile());
+                                        return Stream.<ReadinessFinding>of();
+                                    } catch (NodeException e) {
+                                        return Stream.of(
+                                                ReadinessFinding.weak(
+                                                        node.name(),
+                                                        "whether this site matches it, and can replicate to and from it: "
+                                                                + e.getMessage()));
+                                    }
+                                }))
+                .flatMap(unread -> unread)
+                .toList();
     }
 
     /**
@@ -266,7 +311,11 @@ public final class ReadinessWatch {
             return SOON;
         }
         confirmations.reset();
-        return seen.values().stream().anyMatch(Seen::stopped) ? WHILE_UNWELL : EVERY;
+        boolean remoteUnread =
+                found.unchecked().stream().anyMatch(open -> context.spec().isRemote(open.node()));
+        return remoteUnread || seen.values().stream().anyMatch(Seen::stopped)
+                ? WHILE_UNWELL
+                : EVERY;
     }
 
     private void tell(Readiness before, Readiness found) {

@@ -36,7 +36,9 @@ final class Notes {
                     "answer",
                     SiteNote.Answer.class,
                     "lost",
-                    SiteNote.Lost.class);
+                    SiteNote.Lost.class,
+                    "takeover",
+                    SiteNote.Takeover.class);
 
     private Notes() {}
 

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.alert.FiringAlert;
 import io.pgbaton.cluster.domain.alert.Severity;
 import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.domain.site.SiteReport;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness;
 import io.pgbaton.cluster.store.Key;
 import io.pgbaton.cluster.store.Store;
 import io.pgbaton.coordinator.alerts.FollowerWatch;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the state of the two sites to operators, as a status report in etcd and as alerts. No
@@ -44,6 +47,9 @@ final class SiteAlerts {
      */
     private static final Duration BEHIND = Duration.ofSeconds(30);
 
+    /** How often the standby site tells the active one whether it could take over. */
+    private static final Duration TAKEOVER_NOTE = Duration.ofSeconds(15);
+
     /** The alerts that the coordinator keeps maintaining while this is the standby site. */
     private static final Set<AlertKind> OF_A_FOLLOWER =
             Set.of(
@@ -59,10 +65,16 @@ final class SiteAlerts {
             Set.of(AlertKind.ARCHIVE_NOT_GRANTED, AlertKind.NO_BACKUP_SCHEDULER);
 
     private final SiteContext site;
+    private final BiFunction<Topology, SiteSnapshot, TakeoverReadiness> ownReadiness;
     private final Timers since = new Timers(System::nanoTime);
     private final Timers told = new Timers(AlertClock.of(System::nanoTime));
 
-    SiteAlerts(SiteContext site) {
+    /**
+     * @param ownReadiness determines whether this site, as the standby site, could become active
+     */
+    SiteAlerts(
+            SiteContext site, BiFunction<Topology, SiteSnapshot, TakeoverReadiness> ownReadiness) {
+        this.ownReadiness = ownReadiness;
         this.site = site;
     }
 
@@ -91,7 +103,15 @@ final class SiteAlerts {
                     EVERY,
                     () -> site.looks().write(topology.primary(), new SiteNote.Lost(own)));
         }
-        SiteReport report = SiteReports.of(sight, role, topology, lost, before, site.now());
+        SiteReport report =
+                SiteReports.of(
+                        sight,
+                        role,
+                        topology,
+                        lost,
+                        takeover(role, topology, sight),
+                        before,
+                        site.now());
         site.book().site().report(report);
         silent(report);
         behind(report, topology);
@@ -102,6 +122,37 @@ final class SiteAlerts {
                 "a replaced site had commits that the other site lacks: "
                         + String.join("; ", lost)
                         + "; once you have dealt with them, run pgbaton site ack at the site of these nodes");
+    }
+
+    /** The standby site determines its readiness, and passes it on through the primary. */
+    private @Nullable TakeoverReadiness takeover(
+            SiteReport.Role role, Topology topology, SiteSnapshot sight) {
+        Optional<SiteNodeState> primary = sight.of(topology.primary());
+        if (role == SiteReport.Role.SERVES) {
+            return primary.flatMap(look -> look.note(SiteNote.Takeover.class))
+                    .filter(
+                            note ->
+                                    note.site().equals(site.sites().other())
+                                            && !sight.remoteNodes().isEmpty())
+                    .map(note -> note.readiness().asOf(site.now()))
+                    .orElseGet(() -> TakeoverReadiness.unreported(site.now()));
+        }
+        if (role != SiteReport.Role.FOLLOWS) {
+            return null;
+        }
+        TakeoverReadiness own = ownReadiness.apply(topology, sight);
+        if (primary.filter(SiteNodeState::acceptsWrites).isPresent()
+                && site.book().openJournal().isEmpty()) {
+            site.runInBackground(
+                    "takeover",
+                    TAKEOVER_NOTE,
+                    () ->
+                            site.looks()
+                                    .write(
+                                            topology.primary(),
+                                            new SiteNote.Takeover(site.sites().here(), own)));
+        }
+        return own;
     }
 
     /**

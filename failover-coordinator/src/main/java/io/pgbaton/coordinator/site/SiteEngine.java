@@ -87,7 +87,7 @@ public final class SiteEngine implements Engine {
         this.following = new StandbySiteDuties(site, restarts, readiness);
         this.taking = new StandbySiteTakeover(site, readiness, following::findings);
         this.orders = new SiteActivationHandler(site, taking);
-        this.news = new SiteAlerts(site);
+        this.news = new SiteAlerts(site, following::takeover);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.domain.site.SiteRecord;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.alerts.FollowerWatch;
@@ -73,6 +74,16 @@ final class StandbySiteDuties {
     /** Returns the problems found with pgbaton's own components at this site. */
     List<Finding> findings(Topology followed) {
         return parts.findings(followed);
+    }
+
+    /** Returns whether this site could become active now. */
+    TakeoverReadiness takeover(Topology followed, SiteSnapshot sight) {
+        return site.checks(sight, followed)
+                .takeover(
+                        readiness.lastResult(),
+                        readiness.lastCheckedAt().orElse(null),
+                        findings(followed),
+                        site.now());
     }
 
     /**

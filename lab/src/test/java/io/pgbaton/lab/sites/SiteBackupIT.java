@@ -24,6 +24,8 @@ class SiteBackupIT {
         SitesCluster cluster = SITES.cluster();
         cluster.cli(Site.A, "backup", "now");
 
+        assertThat(cluster.cli(Site.B, "drill", "now")).contains("can be restored");
+
         // When
         SITES.assertMovesTo(Site.B);
 

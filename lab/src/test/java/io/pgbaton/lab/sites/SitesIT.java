@@ -9,8 +9,12 @@ import io.pgbaton.lab.Site;
 import io.pgbaton.lab.host.LabFailure;
 import io.pgbaton.lab.server.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,53 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SitesIT {
 
     @RegisterExtension private static final SitesLab SITES = new SitesLab(Lab.builder().twoSites());
+
+    @Test
+    @Order(0)
+    void shouldReportAtBothSitesWhatATakeoverLacks() throws IOException {
+        // Given
+        Site standby = SITES.serving().other();
+        PostgresServer node = SITES.lab().node(standby.nodes().getFirst());
+        Path hba = SITES.lab().run().of(node.name()).resolve("data/pg_hba.conf");
+        String rules = Files.readString(hba);
+        String remote = SITES.lab().node(SITES.serving().nodes().getLast()).address();
+        awaitSiteStatus(
+                standby,
+                "A takeover would work; last checked at",
+                "would lose the commits of the last");
+
+        // When
+        Files.writeString(
+                hba,
+                "host replication all %s/32 reject\nhost orders app all reject\n".formatted(remote)
+                        + rules);
+        node.asSuperuser("select pg_reload_conf()");
+        assertThatThrownBy(() -> SITES.cluster().cli(standby, "site", "take", "--dry-run"))
+                .isInstanceOf(LabFailure.class);
+
+        // Then
+        for (Site site : List.of(standby, standby.other())) {
+            awaitSiteStatus(
+                    site,
+                    "NOT READY",
+                    "would refuse role app",
+                    "cannot log in to this node as the replication role");
+        }
+        Files.writeString(hba, rules);
+        node.asSuperuser("select pg_reload_conf()");
+        awaitSiteStatus(standby, "A takeover would work");
+    }
+
+    private static void awaitSiteStatus(Site site, String... parts) {
+        Awaitility.await()
+                .atMost(SitesLab.SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreException(LabFailure.class)
+                .untilAsserted(
+                        () ->
+                                assertThat(SITES.cluster().cli(site, "site", "status"))
+                                        .contains(parts));
+    }
 
     @Test
     @Order(1)

@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import io.pgbaton.cluster.domain.site.SiteNote;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import io.pgbaton.coordinator.domain.evidence.PoolReachability;
@@ -13,6 +14,8 @@ import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.operations.readiness.Readiness;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,9 @@ public record SiteChecks(
      * replayed.
      */
     private static final long MOST_BEHIND = 16L << 20;
+
+    /** The age from which a readiness check, which normally runs every two minutes, is outdated. */
+    private static final Duration CHECK_VALID = Duration.ofMinutes(5);
 
     /** The checks that only an operator can make pass. */
     private static final Set<String> LASTING = Set.of("hold", "files", "restart");
@@ -124,6 +131,7 @@ public record SiteChecks(
         for (ClusterSpec.Node node : sight.spec().nodes()) {
             Optional<String> against =
                     objection(node, primary.get())
+                            .or(() -> lag(node, primary.get()))
                             .or(
                                     () ->
                                             node.promotable()
@@ -138,12 +146,7 @@ public record SiteChecks(
                                     + against.orElse("streams from " + topology.primary())));
         }
         for (Finding finding : parts) {
-            // Without enough monitors, the site would become active but could never fail over.
-            checks.add(
-                    new Check(
-                            "services",
-                            !(finding.critical() && finding.kind() == Finding.Kind.MONITOR_MISSING),
-                            finding.text()));
+            checks.add(new Check("services", !preventsFailover(finding), finding.text()));
         }
         if (!readiness.messages().isEmpty()) {
             checks.add(new Check("to fix", true, String.join("; ", readiness.messages())));
@@ -159,6 +162,59 @@ public record SiteChecks(
                                                 node + ": " + what)));
         sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
+    }
+
+    /**
+     * Determines at the standby site whether it could become active and serve clients. Replication
+     * lag does not count, because it only delays a planned takeover.
+     *
+     * @param checkedAt when the readiness check ran; null if it has not
+     * @param parts the findings about pgbaton's own components at that site
+     */
+    public TakeoverReadiness takeover(
+            Readiness readiness, @Nullable Instant checkedAt, List<Finding> parts, Instant now) {
+        List<String> problems = new ArrayList<>();
+        Stream.concat(
+                        Stream.of(checkHold(), candidates()),
+                        sight.spec().pools().stream()
+                                .map(pool -> PoolReachability.check(pool, pools)))
+                .filter(check -> !check.passed())
+                .forEach(check -> problems.add(check.name() + ": " + check.detail()));
+        Optional<SiteNodeState> primary =
+                sight.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
+        for (ClusterSpec.Node node : sight.spec().nodes()) {
+            primary.flatMap(source -> objection(node, source))
+                    .ifPresent(why -> problems.add(node.name() + " " + why));
+        }
+        parts.stream()
+                .filter(SiteChecks::preventsFailover)
+                .forEach(finding -> problems.add(finding.text()));
+        problems.addAll(readiness.messages());
+
+        List<String> unknown = new ArrayList<>();
+        if (checkedAt == null || now.isAfter(checkedAt.plus(CHECK_VALID))) {
+            unknown.add("the nodes have not been checked recently");
+        }
+        if (primary.isEmpty()) {
+            unknown.add(topology.primary() + " is unreachable or does not accept writes");
+        }
+        readiness.unknown().forEach((node, what) -> unknown.add(node + ": " + what));
+        readiness.unchecked().forEach(open -> unknown.add(open.node() + ": " + open.text()));
+
+        if (!problems.isEmpty()) {
+            return new TakeoverReadiness(
+                    now, TakeoverReadiness.State.NOT_READY, checkedAt, problems);
+        }
+        return new TakeoverReadiness(
+                now,
+                unknown.isEmpty() ? TakeoverReadiness.State.READY : TakeoverReadiness.State.UNKNOWN,
+                checkedAt,
+                unknown);
+    }
+
+    /** Without enough monitors, the site would become active but could never fail over. */
+    private static boolean preventsFailover(Finding finding) {
+        return finding.critical() && finding.kind() == Finding.Kind.MONITOR_MISSING;
     }
 
     /** Returns whether some checks have failed, all of which may pass without anyone's help. */
@@ -189,11 +245,19 @@ public record SiteChecks(
                             .formatted(
                                     look.collations(), topology.primary(), primary.collations()));
         }
-        long behind = primary.replayed().bytes() - look.replayed().bytes();
-        return behind > MOST_BEHIND
-                ? Optional.of(
-                        "is " + (behind >> 20) + " MB behind; try again once it has caught up")
-                : Optional.empty();
+        return Optional.empty();
+    }
+
+    private Optional<String> lag(ClusterSpec.Node node, SiteNodeState primary) {
+        return sight.of(node.name())
+                .filter(_ -> node.promotable())
+                .map(look -> primary.replayed().bytes() - look.replayed().bytes())
+                .filter(behind -> behind > MOST_BEHIND)
+                .map(
+                        behind ->
+                                "is "
+                                        + (behind >> 20)
+                                        + " MB behind; try again once it has caught up");
     }
 
     /** Runs the checks for a forced takeover, which does not wait for the other site. */

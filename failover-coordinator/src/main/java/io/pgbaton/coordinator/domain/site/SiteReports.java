@@ -4,6 +4,7 @@ import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.domain.site.SiteReport.State;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.Sites;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class SiteReports {
             SiteReport.Role role,
             Topology topology,
             List<String> lost,
+            @Nullable TakeoverReadiness takeover,
             @Nullable SiteReport before,
             Instant now) {
         Sites sites = sight.sites();
@@ -61,7 +63,8 @@ public final class SiteReports {
                 !sight.remoteNodes().isEmpty(),
                 complete.isEmpty() ? known : Collections.max(complete),
                 lines,
-                lost);
+                lost,
+                takeover);
     }
 
     private static State state(SiteSnapshot sight, String node, Topology topology) {

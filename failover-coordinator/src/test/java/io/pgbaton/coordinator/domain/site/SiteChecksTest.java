@@ -8,14 +8,19 @@ import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
 import io.pgbaton.cluster.domain.site.SiteActivationRequest;
 import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.domain.site.SiteReport;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness;
+import io.pgbaton.cluster.domain.site.TakeoverReadiness.State;
 import io.pgbaton.coordinator.domain.Judgements;
 import io.pgbaton.coordinator.domain.SiteViewBuilder;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.operations.readiness.Readiness;
+import io.pgbaton.operations.readiness.ReadinessFinding;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -194,6 +199,43 @@ class SiteChecksTest {
         assertThat(objections(forced(a.disconnected("pg2", 5, "pg1"), true))).isEmpty();
     }
 
+    @Test
+    void shouldNotReportATakeoverAsReadyUnlessThatIsKnown() {
+        Instant now = SiteViewBuilder.NOON;
+        Readiness unchecked =
+                new Readiness(
+                        List.of(),
+                        new TreeMap<>(),
+                        List.of(ReadinessFinding.weak("pg2", "whether it matches")));
+
+        assertThat(takeover(Readiness.GOOD, now).reasons())
+                .containsExactly("pg1 is unreachable or does not accept writes");
+        b.primary("pg1", 5);
+        TakeoverReadiness ready = takeover(Readiness.GOOD, now);
+        assertThat(ready.state()).isEqualTo(State.READY);
+        assertThat(
+                        List.of(
+                                ready.asOf(now.plusSeconds(60)),
+                                takeover(Readiness.GOOD, null),
+                                takeover(Readiness.GOOD, now.minusSeconds(301)),
+                                takeover(unchecked, now)))
+                .allMatch(result -> result.state() == State.UNKNOWN);
+        assertThat(
+                        takeover(
+                                        new Readiness(
+                                                List.of(
+                                                        ReadinessFinding.unfit(
+                                                                "pg4", "lacks postgis"))),
+                                        now)
+                                .describe())
+                .contains("NOT READY", "pg4: lacks postgis");
+    }
+
+    private TakeoverReadiness takeover(Readiness readiness, @Nullable Instant checkedAt) {
+        return new SiteChecks(b.now(), AT_A, null, Map.of())
+                .takeover(readiness, checkedAt, List.of(), SiteViewBuilder.NOON);
+    }
+
     /** Returns the view from site a, to which pg5 does not respond. */
     private static SiteViewBuilder active() {
         return new SiteViewBuilder("a", "").primary("pg1", 5).standby("pg4", 5, "pg1", 0);
@@ -217,6 +259,7 @@ class SiteChecksTest {
                 SiteReport.Role.FOLLOWS,
                 AT_A,
                 List.of(),
+                null,
                 before,
                 SiteViewBuilder.NOON);
     }

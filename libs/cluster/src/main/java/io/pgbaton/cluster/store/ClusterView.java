@@ -67,8 +67,11 @@ public record ClusterView(
      * primary is at the other site, or an in-place restore is running.
      */
     public boolean lacksStablePrimary() {
-        return recovering()
-                || hasRemotePrimary()
-                || (restoration != null && !restoration.value().hasEnded());
+        return hasRemotePrimary() || isChangingPrimary();
+    }
+
+    /** Returns whether a failover, switchover or in-place restore is running. */
+    public boolean isChangingPrimary() {
+        return recovering() || (restoration != null && !restoration.value().hasEnded());
     }
 }

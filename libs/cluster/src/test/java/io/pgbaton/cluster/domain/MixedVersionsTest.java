@@ -111,7 +111,8 @@ class MixedVersionsTest {
                         true,
                         null,
                         List.of(line),
-                        List.of());
+                        List.of(),
+                        null);
 
         // Then
         assertThat(Json.write(line)).isEqualTo(json);

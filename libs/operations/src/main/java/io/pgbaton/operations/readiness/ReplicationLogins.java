@@ -37,7 +37,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
                             grouped(all, attempt -> attempt.result() + attempt.cause())
                                     .values()
                                     .forEach(alike -> defect(alike, spec).ifPresent(defects::add));
-                            if (all.size() == spec.nodes().size() - 1
+                            if (all.size() >= spec.nodes().size() - 1
                                     && all.stream().noneMatch(ReplicationLogins::isUntested)) {
                                 // The login tests have settled what the target's pg_hba.conf
                                 // left unknown.
@@ -76,7 +76,7 @@ public record ReplicationLogins(List<LoginAttempt> attempts) {
         ClusterSpec.Replication role = spec.credentials().replication();
         LoginAttempt first = alike.getFirst();
         String who =
-                alike.size() > 1 && alike.size() == spec.nodes().size() - 1
+                spec.sites() == null && alike.size() > 1 && alike.size() == spec.nodes().size() - 1
                         ? "the other nodes"
                         : alike.stream()
                                 .map(LoginAttempt::from)

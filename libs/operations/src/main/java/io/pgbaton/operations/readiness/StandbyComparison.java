@@ -41,6 +41,7 @@ public record StandbyComparison(
                         primary.getKey(), primary.getValue(), allowed);
         for (Map.Entry<String, NodeProfile> node : new TreeMap<>(nodes).entrySet()) {
             if (node.getValue().inRecovery()
+                    && !spec.isRemote(node.getKey())
                     && spec.node(node.getKey()).filter(ClusterSpec.Node::promotable).isPresent()) {
                 NodePair pair = new NodePair(primary, node, allowed);
                 HbaDifferences.compare(pair, spec.credentials().replication().user(), addresses);

@@ -22,8 +22,9 @@ record BackupRuns(RequestClient client) {
      */
     OperationRecord submit(RunKind kind, boolean incremental, Requester by) {
         Backup backup = declared();
-        SiteRequests.requireActiveSite(
-                client.store(), client.cluster(), "a backup or restore drill");
+        if (kind == RunKind.BACKUP) {
+            SiteRequests.requireActiveSite(client.store(), client.cluster(), "a backup");
+        }
         if (incremental && backup.engine() != Backup.Engine.PGBACKREST) {
             throw RequestFailedException.invalid(
                     "pgbaton takes only full backups with WAL-G; omit --incremental, or use pgBackRest");

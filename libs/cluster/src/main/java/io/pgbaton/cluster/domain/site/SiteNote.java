@@ -67,4 +67,7 @@ public sealed interface SiteNote {
             lines = List.copyOf(lines);
         }
     }
+
+    /** The standby site's report of whether it could become active. */
+    record Takeover(String site, TakeoverReadiness readiness) implements SiteNote {}
 }

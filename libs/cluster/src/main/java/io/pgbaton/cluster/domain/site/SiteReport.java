@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param otherAnswers whether any node of the other site responds
  * @param completeUntil the time up to which the standby site has all commits; null if unknown
  * @param lost the commits that only a replaced site had, and where they are saved, as lines of text
+ * @param takeover whether the standby site could become active; null during a change of site, and
+ *     in the report of an earlier release
  */
 public record SiteReport(
         Instant at,
@@ -26,7 +29,8 @@ public record SiteReport(
         boolean otherAnswers,
         @Nullable Instant completeUntil,
         List<NodeLine> nodes,
-        List<String> lost) {
+        List<String> lost,
+        @Nullable TakeoverReadiness takeover) {
     /**
      * The age at which a report is considered stale. A new one is normally written every few
      * seconds.
@@ -164,6 +168,27 @@ public record SiteReport(
                     "Site %s had a complete outage and cannot check whether site %s is active, so it accepts no writes."
                             .formatted(here, other);
         };
+    }
+
+    /**
+     * Returns whether a takeover would work and what it would lose, or empty during a change of
+     * site.
+     */
+    public Optional<String> describeTakeover(Instant now) {
+        if (role != Role.SERVES && role != Role.FOLLOWS) {
+            return Optional.empty();
+        }
+        String loss =
+                standbySiteLag(now)
+                        .map(lag -> "the commits of the last %d s".formatted(lag.toSeconds() + 1))
+                        .orElse("an unknown number of commits");
+        return Optional.of(
+                Objects.requireNonNullElse(takeover, TakeoverReadiness.unreported(now))
+                                .asOf(now)
+                                .describe()
+                        + "\nA planned takeover loses nothing. A forced one would lose "
+                        + loss
+                        + ".");
     }
 
     private String complete(Instant now) {

@@ -69,6 +69,6 @@ class SiteReportTest {
                 List.of(
                         new NodeLine("b1", "b", State.WRITABLE, null),
                         new NodeLine("b2", "b", State.REPLICATING, null));
-        return new SiteReport(AT, "a", "b", role, answers, completeUntil, nodes, List.of());
+        return new SiteReport(AT, "a", "b", role, answers, completeUntil, nodes, List.of(), null);
     }
 }
