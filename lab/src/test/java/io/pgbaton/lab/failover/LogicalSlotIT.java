@@ -123,9 +123,9 @@ class LogicalSlotIT {
 
         // When
         lab.kill(old.name());
-        lab.healAll();
         LabAdoption.cli(lab, "release");
         awaitReplaced(old);
+        lab.healAll();
         lab.restart(old.name());
 
         // Then
