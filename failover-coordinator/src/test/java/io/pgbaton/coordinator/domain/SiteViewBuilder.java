@@ -50,7 +50,13 @@ public final class SiteViewBuilder {
     }
 
     public SiteViewBuilder primary(String node, long epoch) {
-        looks.put(node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON));
+        return primary(node, epoch, 0);
+    }
+
+    /** Adds a primary that has written {@code ahead} bytes more than the standbys have replayed. */
+    public SiteViewBuilder primary(String node, long epoch, long ahead) {
+        looks.put(
+                node, look(false, null, new Marker(new Epoch(epoch), node, Lsn.ZERO), NOON, ahead));
         return this;
     }
 
@@ -65,13 +71,14 @@ public final class SiteViewBuilder {
                         true,
                         SlotNames.of(new Epoch(epoch), node),
                         new Marker(new Epoch(epoch), primary, Lsn.ZERO),
-                        NOON.minusSeconds(behind)));
+                        NOON.minusSeconds(behind),
+                        0));
         return this;
     }
 
     /** Adds a standby that has replayed an epoch's marker, and now has no WAL receiver. */
     public SiteViewBuilder disconnected(String node, long epoch, String primary) {
-        looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON));
+        looks.put(node, look(true, null, new Marker(new Epoch(epoch), primary, Lsn.ZERO), NOON, 0));
         return this;
     }
 
@@ -98,7 +105,7 @@ public final class SiteViewBuilder {
     }
 
     private static SiteNodeState look(
-            boolean standby, @Nullable String slot, Marker marker, Instant heartbeat) {
+            boolean standby, @Nullable String slot, Marker marker, Instant heartbeat, long lsn) {
         return new SiteNodeState(
                 "7",
                 "100.5",
@@ -108,7 +115,7 @@ public final class SiteViewBuilder {
                 false,
                 false,
                 slot,
-                Lsn.ZERO,
+                new Lsn(lsn),
                 heartbeat,
                 marker,
                 null,

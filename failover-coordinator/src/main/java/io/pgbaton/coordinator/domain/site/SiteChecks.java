@@ -13,6 +13,7 @@ import io.pgbaton.coordinator.domain.evidence.PoolReachability;
 import io.pgbaton.coordinator.domain.finding.Finding;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
+import io.pgbaton.operations.readiness.Lag;
 import io.pgbaton.operations.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,10 +42,10 @@ public record SiteChecks(
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
     /**
-     * The maximum replication lag in bytes. Clients wait while the remaining WAL is sent and
-     * replayed.
+     * The replication lag that is accepted whatever its size in bytes. The two positions are read
+     * at different moments, between which a busy primary writes more than {@link Lag#MOST}.
      */
-    private static final long MOST_BEHIND = 16L << 20;
+    private static final Duration SHORT_LAG = Duration.ofSeconds(1);
 
     /** The age from which a readiness check, which normally runs every two minutes, is outdated. */
     private static final Duration CHECK_VALID = Duration.ofMinutes(5);
@@ -250,14 +251,20 @@ public record SiteChecks(
 
     private Optional<String> lag(ClusterSpec.Node node, SiteNodeState primary) {
         return sight.of(node.name())
-                .filter(_ -> node.promotable())
-                .map(look -> primary.replayed().bytes() - look.replayed().bytes())
-                .filter(behind -> behind > MOST_BEHIND)
+                .filter(standby -> node.promotable() && !hasRecentHeartbeat(standby, primary))
+                .map(standby -> primary.replayed().bytes() - standby.replayed().bytes())
+                .filter(behind -> behind > Lag.MOST)
                 .map(
                         behind ->
                                 "is "
                                         + (behind >> 20)
                                         + " MB behind; try again once it has caught up");
+    }
+
+    private static boolean hasRecentHeartbeat(SiteNodeState standby, SiteNodeState primary) {
+        Instant replayed = standby.heartbeat();
+        Instant written = primary.heartbeat();
+        return replayed != null && written != null && !replayed.plus(SHORT_LAG).isBefore(written);
     }
 
     /** Runs the checks for a forced takeover, which does not wait for the other site. */

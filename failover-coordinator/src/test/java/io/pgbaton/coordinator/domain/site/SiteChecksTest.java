@@ -111,6 +111,16 @@ class SiteChecksTest {
     }
 
     @Test
+    void shouldAcceptAStandbyThatIsOneSecondBehindABusyPrimary() {
+        // Given
+        b.primary("pg1", 5, 100L << 20).standby("pg4", 5, "pg1", 1).standby("pg5", 5, "pg1", 2);
+
+        // Then
+        assertThat(objections(checks(b).forStandbySite(Readiness.GOOD, List.of())))
+                .containsExactly("pg5 is 100 MB behind; try again once it has caught up");
+    }
+
+    @Test
     void shouldRequestTheActiveRoleOnlyWhileAllLocalNodesFollow() {
         assertThat(objections(checks(b).forStandbySite(Readiness.GOOD, List.of())))
                 .singleElement()
