@@ -213,6 +213,14 @@ components:
               lagSeconds: 0.08
               delayed: true
               limitTooLow: false
+              logicalDecoding:
+                synchronizedStandbySlots: '"pgbaton_none"'
+                synchronizing: true
+                slots:
+                  - name: debezium
+                    failover: true
+                    synced: true
+                    valid: true
             heartbeat:
               epoch: 1
               outcome: COMMITTED

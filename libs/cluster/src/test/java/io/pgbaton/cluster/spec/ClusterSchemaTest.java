@@ -151,7 +151,7 @@ class ClusterSchemaTest {
     @Test
     void shouldRejectAValueOfTheWrongType() {
         // Given
-        JsonNode values = ClusterSchema.parse("[null, [[]], {x: []}]");
+        JsonNode values = ClusterSchema.parse("[null, [[]], {x: [[]]}]");
 
         for (Key key : SchemaSamples.distinctKeys()) {
             for (JsonNode value : values) {

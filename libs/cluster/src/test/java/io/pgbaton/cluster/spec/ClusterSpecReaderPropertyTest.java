@@ -144,7 +144,10 @@ class ClusterSpecReaderPropertyTest {
                         random.nextBoolean()
                                 ? Map.of()
                                 : Map.of("work_mem", random.nextInt(99) + "MB", "jit", "off")),
-                Regions.NONE);
+                random.nextBoolean()
+                        ? Regions.NONE
+                        : new Regions(
+                                Map.of("10.0.1.21", "east", "witness", "west", "etcd3", "west")));
     }
 
     private static Backup backup(Random random, String cluster) {

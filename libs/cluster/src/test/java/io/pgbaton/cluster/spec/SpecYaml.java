@@ -30,6 +30,10 @@ final class SpecYaml {
                 ((ObjectNode) pool).remove("port");
             }
         }
+        ObjectNode regions = values.putObject("regions");
+        spec.regions()
+                .byHost()
+                .forEach((host, region) -> regions.withArrayProperty(region).add(host));
         if (spec.backup() != null) {
             convertBackup(spec.backup(), values.withObjectProperty("backup"));
         }
