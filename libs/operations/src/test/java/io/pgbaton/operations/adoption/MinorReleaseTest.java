@@ -80,7 +80,7 @@ class MinorReleaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"150013, 2", "160009, 1", "170005, 0", "180000, 0", "190000, 1"})
+    @CsvSource({"150013, 2", "160009, 1", "170005, 0", "180000, 0", "190000, 0", "200000, 1"})
     void shouldAdoptEachSupportedVersionWithItsWarnings(int version, int warnings) {
         List.of("pg1", "pg2", "pg3").forEach(node -> survey.change(node, f -> f.version(version)));
 
