@@ -129,10 +129,6 @@
           <include>README.md</include>
           <include>*/**/*.md</include>
         </includes>
-        <excludes>
-          <!-- A symbolic link to design/decisions. -->
-          <exclude>decisions/**</exclude>
-        </excludes>
       </resource>
     </resources>
     <plugins>

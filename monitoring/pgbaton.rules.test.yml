@@ -43,7 +43,7 @@ tests:
             exp_annotations:
               summary: "orders: disk-full (pg1)"
               description: pgbaton has raised this alert. Run "pgbaton status" to see the cause and the recommended action.
-              runbook_url: https://pgbaton.example.org/docs/refusals.md#disk-full
+              runbook_url: https://pgbaton.example.org/docs/reference/alerts.md#disk-full
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 14m

@@ -49,8 +49,6 @@ command_tree() {
     install -m 755 share/pgbaton-archive "$to/bin/"
     cp share/*.sql share/postgresql.conf share/cluster.schema.json "$to/share/pgbaton/"
     cp -r README.md CHANGELOG.md docs "$to/share/doc/pgbaton/"
-    # Earlier packages had a directory here, which rpm cannot replace with a symbolic link.
-    rm "$to/share/doc/pgbaton/docs/decisions"
     mkdir -p "$to/share/pgbaton/monitoring"
     cp -r monitoring/pgbaton.rules.yml monitoring/dashboards "$to/share/pgbaton/monitoring/"
     cp LICENSE "$to/share/doc/pgbaton/copyright"

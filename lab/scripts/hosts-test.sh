@@ -227,7 +227,7 @@ case_names() {
     step "the nodes are declared by name, and the pools get their hosts file as docs/install/dns.md describes"
     for name in db1 db2 db3; do
         pgbaton hosts sh "$name" sh -ec 'for n in 1 2 3; do echo "10.77.0.1$n db$n.test"; done >>/etc/hosts'
-        sed -n '/^install -o pgbaton/,/^systemctl restart/p' "$here/docs/dns.md" | pgbaton hosts sh "$name" sh -es >"$log" 2>&1 ||
+        sed -n '/^install -o pgbaton/,/^systemctl restart/p' "$here/docs/install/dns.md" | pgbaton hosts sh "$name" sh -es >"$log" 2>&1 ||
             fail "the commands of docs/install/dns.md failed on $name"
     done
     pgbaton hosts sh db1 sh -ec '

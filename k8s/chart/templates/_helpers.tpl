@@ -29,7 +29,7 @@ dnsConfig:
   options: [{ name: timeout, value: "1" }, { name: attempts, value: "2" }, { name: no-tld-query }]
 topologySpreadConstraints:
 {{- $constraints := dict "kubernetes.io/hostname" "DoNotSchedule" "topology.kubernetes.io/zone" "ScheduleAnyway" }}
-{{- /* An etcd member must be able to return to its volume, even if another host is empty (docs/decisions/0152). */}}
+{{- /* An etcd member must be able to return to its volume, even if another host is empty (docs/design/decisions/0152). */}}
 {{- if eq (last .) "etcd" }}{{ $_ := unset $constraints "kubernetes.io/hostname" }}{{ end }}
 {{- range $key, $otherwise := $constraints }}
   - topologyKey: {{ $key }}

@@ -829,7 +829,7 @@ data:
     host postgres all all reject
     hostssl all "app" all scram-sha-256
   postgresql.conf: |
-    # Each node's postgresql.conf includes this file; docs/setup.md says why.
+    # Each node's postgresql.conf includes this file; docs/install/servers.md says why.
     listen_addresses = '*'
     unix_socket_directories = '/run/postgresql'
     max_connections = 100

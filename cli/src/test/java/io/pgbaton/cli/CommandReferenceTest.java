@@ -2,8 +2,6 @@ package io.pgbaton.cli;
 
 import io.pgbaton.cli.help.CommandPage;
 import io.pgbaton.events.GeneratedFiles;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,16 +91,8 @@ class CommandReferenceTest {
         return PAGE.matcher(escaped).replaceAll(page -> linkToPage(page.group()));
     }
 
-    /** The help texts name symbolic links, which a browser may not follow. */
     private static String linkToPage(String name) {
-        try {
-            Path page = Path.of("..", name).toRealPath();
-            return "[%s](%s)"
-                    .formatted(
-                            page.getFileName(),
-                            Path.of("../docs/reference").toRealPath().relativize(page));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path page = Path.of(name);
+        return "[%s](%s)".formatted(page.getFileName(), Path.of("docs/reference").relativize(page));
     }
 }

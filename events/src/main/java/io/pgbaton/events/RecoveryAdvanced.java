@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Published when a failover or switchover has reached a new phase and written it to the journal.
  *
- * @param phase the journal's phase, as named in docs/failover.md
+ * @param phase the journal's phase, as named in docs/design/failover.md
  * @param candidate the node to be promoted; null until it is chosen
  * @param detail what was observed, in one sentence
  */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * run at a fixed interval, less often on a standby of an idle cluster, and also immediately when
  * the connection breaks or a late answer arrives, {@code refusedGap} after a first refused
  * connection, and {@code silence} after a first missed probe. Most probes of an idle cluster's
- * primary are only pings (docs/decisions/0145).
+ * primary are only pings (docs/design/decisions/0145).
  */
 final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
 

@@ -9,6 +9,7 @@ import io.pgbaton.cluster.domain.ParameterReport;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Suspicion;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.domain.request.ForcedFailoverRequest;
 import io.pgbaton.cluster.domain.request.RestartRequest;
 import io.pgbaton.cluster.domain.request.SwitchoverRequest;
@@ -187,7 +188,7 @@ final class StatusText {
                                                 alert.alert(),
                                                 Times.since(alert.since(), status.at()),
                                                 alert.text(),
-                                                alert.runbook()))
+                                                AlertKind.Page.locate(alert.runbook())))
                 .forEach(lines::add);
         lines.addAll(RejoinLines.of(status));
         return lines;

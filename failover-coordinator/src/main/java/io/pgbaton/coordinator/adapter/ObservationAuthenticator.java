@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Decides whether an observation from Kafka counts as evidence
- * (docs/decisions/0150-observations-in-kafka-are-signed.md). Thread-safe.
+ * (docs/design/decisions/0150-observations-in-kafka-are-signed.md). Thread-safe.
  */
 public final class ObservationAuthenticator {
 

@@ -19,9 +19,10 @@ import java.util.function.LongSupplier;
 
 /**
  * Reports, node by node, why no standby is promoted although the primary is proven dead: voters
- * failed together with it, and cannot confirm that they are disconnected (docs/decisions/0034).
- * Also reports an unreachable primary whose voters are up but whose replication status the monitor
- * role may not read. This class only reports; no failover starts without a conviction.
+ * failed together with it, and cannot confirm that they are disconnected
+ * (docs/design/decisions/0034). Also reports an unreachable primary whose voters are up but whose
+ * replication status the monitor role may not read. This class only reports; no failover starts
+ * without a conviction.
  *
  * <p>A condition that lasts less than a second is not reported, because in every failover the
  * vantages notice the failure a moment before the voters do.

@@ -15,11 +15,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Limits how many clusters may fail over automatically within a short time (docs/decisions/0042).
- * If more primaries seem to fail at once, the cause is probably pgbaton's own network. The count is
- * updated in the etcd transactions that begin epochs, so deciders on different hosts always share
- * one count. Failovers that the loss of the same Kubernetes node or zone explains do not count
- * against each other (docs/decisions/0137). Thread-safe.
+ * Limits how many clusters may fail over automatically within a short time
+ * (docs/design/decisions/0042). If more primaries seem to fail at once, the cause is probably
+ * pgbaton's own network. The count is updated in the etcd transactions that begin epochs, so
+ * deciders on different hosts always share one count. Failovers that the loss of the same
+ * Kubernetes node or zone explains do not count against each other (docs/design/decisions/0137).
+ * Thread-safe.
  */
 public final class FleetBudget {
 

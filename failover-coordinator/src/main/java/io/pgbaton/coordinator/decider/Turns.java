@@ -12,8 +12,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a coordinator's clusters take turns during an overload (docs/decisions/0165). If all of them
- * were served at once, each would miss its deadlines and start again. Thread-safe.
+ * Lets a coordinator's clusters take turns during an overload (docs/design/decisions/0165). If all
+ * of them were served at once, each would miss its deadlines and start again. Thread-safe.
  */
 public final class Turns {
     private static final Logger LOG = Logger.getLogger(Turns.class);

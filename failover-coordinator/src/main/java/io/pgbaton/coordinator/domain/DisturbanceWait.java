@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The time for which a planned operation waits for a disturbance to pass before it is refused
- * (docs/decisions/0144). Tracks one request at a time. Not thread-safe.
+ * (docs/design/decisions/0144). Tracks one request at a time. Not thread-safe.
  */
 public final class DisturbanceWait {
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pre-flight checks of a forced failover: what it would do, what data it may lose, and which
- * conditions cannot be overridden (docs/decisions/0041). Has no side effects.
+ * conditions cannot be overridden (docs/design/decisions/0041). Has no side effects.
  *
  * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
  * @param hold the active hold, or null

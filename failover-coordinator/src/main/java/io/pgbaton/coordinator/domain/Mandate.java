@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes whether an operator requested a promotion, and which checks the request waives
- * (docs/decisions/0041).
+ * (docs/design/decisions/0041).
  *
  * @param requestedByOperator whether an operator requested the promotion; the restrictions on
  *     automatic failovers then do not apply

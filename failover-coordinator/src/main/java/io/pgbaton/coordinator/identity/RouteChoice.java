@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the numeric address at which one node reaches another node's identified server. A host
  * name may resolve differently on each host, so the source node itself tests every candidate
- * (docs/decisions/0125).
+ * (docs/design/decisions/0125).
  *
  * @param target the identified server of the target node
  */

@@ -16,8 +16,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Makes streaming standbys use the replication role and password file of the cluster file, after
- * those have changed (docs/decisions/0135). A stream is interrupted only if the standby has just
- * logged in to the primary with the new values. Also updates the timeouts in the {@code
+ * those have changed (docs/design/decisions/0135). A stream is interrupted only if the standby has
+ * just logged in to the primary with the new values. Also updates the timeouts in the {@code
  * primary_conninfo} of an earlier release. Thread-safe.
  */
 final class ReplicationLoginChange {

@@ -215,7 +215,7 @@ public final class PromoteAndSeal {
      * Continues with a candidate that was already promoted, in this epoch or in an abandoned one.
      * Standbys may still follow it from then, and can acknowledge commits as soon as it has the new
      * quorum rule. SEALING is therefore journaled before the candidate is armed
-     * (docs/decisions/0045).
+     * (docs/design/decisions/0045).
      */
     private Outcome continueAlreadyPromoted(
             Journal found, ControlSession control, int timeline, ParallelRevocation revocation)

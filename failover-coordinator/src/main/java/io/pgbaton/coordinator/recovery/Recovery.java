@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a recovery (docs/design/failover.md, "Recovery, step by step"; docs/decisions/0003).
+ * One run of a recovery (docs/design/failover.md, "Recovery, step by step";
+ * docs/design/decisions/0003).
  *
  * <ol start="0">
  *   <li>Dry check, without side effects ({@link io.pgbaton.coordinator.domain.DryCheck}, run by the
@@ -94,9 +95,9 @@ public final class Recovery {
     }
 
     /**
-     * Runs a forced failover that an operator requested (docs/decisions/0041), with the same steps
-     * as an automatic one. Continues the open epoch if it is still in REVOKING. Otherwise begins a
-     * new epoch, which replaces the open one if there is one.
+     * Runs a forced failover that an operator requested (docs/design/decisions/0041), with the same
+     * steps as an automatic one. Continues the open epoch if it is still in REVOKING. Otherwise
+     * begins a new epoch, which replaces the open one if there is one.
      *
      * @param open the open journal, or null if there is none
      */

@@ -25,9 +25,9 @@ import org.jboss.logging.Logger;
 
 /**
  * Requests a planned switchover away from a primary that responds but cannot write, if the cluster
- * file has such a policy (docs/decisions/0023). The request is written to etcd like an operator's,
- * and {@link Switchovers} handles it. The restrictions on automatic failovers apply: the failover
- * mode, a hold, the time since the last such switchover, and the fleet budget.
+ * file has such a policy (docs/design/decisions/0023). The request is written to etcd like an
+ * operator's, and {@link Switchovers} handles it. The restrictions on automatic failovers apply:
+ * the failover mode, a hold, the time since the last such switchover, and the fleet budget.
  */
 public final class PolicySwitchovers {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that an old primary that has followed a candidate is treated like any other voter
- * (docs/decisions/0045).
+ * (docs/design/decisions/0045).
  */
 class FormerPrimaryTest {
 

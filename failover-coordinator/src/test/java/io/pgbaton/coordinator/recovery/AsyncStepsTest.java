@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that steps which run in parallel (docs/decisions/0069) still finish before the steps that
- * depend on them, and do not start too early.
+ * Tests that steps which run in parallel (docs/design/decisions/0069) still finish before the steps
+ * that depend on them, and do not start too early.
  */
 class AsyncStepsTest {
 

@@ -18,7 +18,7 @@ record Runbook(String place, @Nullable String page) {
 
     /**
      * Returns the URL or else a textual reference. That omits ".md", because chat programs would
-     * turn a name such as "refusals.md" into a link.
+     * turn a name such as "alerts.md" into a link.
      */
     String urlOrReference() {
         String address = address();

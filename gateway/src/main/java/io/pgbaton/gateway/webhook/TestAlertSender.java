@@ -92,7 +92,7 @@ final class TestAlertSender {
                         Severity.WARNING,
                         "test alert from pgbaton, requested by %s: nothing is wrong; close it manually"
                                 .formatted(sample.author()),
-                        "gateway.md#being-told-of-alerts",
+                        "operate/monitoring.md#being-told-of-alerts",
                         sample.asked()),
                 false);
     }

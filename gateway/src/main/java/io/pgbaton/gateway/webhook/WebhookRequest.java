@@ -3,6 +3,7 @@ package io.pgbaton.gateway.webhook;
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookSigningException;
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.cluster.spec.PasswordFile;
 import io.pgbaton.cluster.spec.ReceiverSpec;
 import io.pgbaton.cluster.spec.UnusablePasswordFile;
@@ -34,7 +35,7 @@ record WebhookRequest(String body, Map<String, String> headers) {
      */
     static WebhookRequest of(
             ReceiverSpec receiver, Message message, Instant now, @Nullable String page) {
-        Runbook runbook = new Runbook(message.alert().runbook(), page);
+        Runbook runbook = new Runbook(AlertKind.Page.locate(message.alert().runbook()), page);
         return switch (receiver.format()) {
             case CLOUDEVENTS -> cloudEvent(receiver, message, now);
             case SLACK -> json(SlackText.of(message, runbook));

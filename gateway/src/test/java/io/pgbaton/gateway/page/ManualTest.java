@@ -30,7 +30,11 @@ class ManualTest {
                 .filter(line -> !line.startsWith("#"));
     }
 
-    /** Returns the names of all pages, including the symbolic links. */
+    static Stream<String> formerNames() throws IOException {
+        return released().filter(reference -> !reference.contains("#"));
+    }
+
+    /** Returns the names of all pages. */
     static List<String> pages() throws IOException {
         try (Stream<Path> files = Files.walk(DOCS)) {
             return files.map(file -> DOCS.relativize(file).toString())
@@ -43,26 +47,11 @@ class ManualTest {
     @ParameterizedTest
     @MethodSource("released")
     void shouldHaveWhatReleasedVersionsPrint(String reference) throws IOException {
-        // Given
-        URI place = URI.create(reference);
-
-        // Then
-        assertThat(pages()).contains(place.getPath());
-        assertResolves(place);
+        assertResolves(URI.create(reference));
     }
 
     @ParameterizedTest
-    @MethodSource("pages")
-    void shouldServeTheSameTextAsTheRepository(String page) throws IOException {
-        // Given
-        String target = DOCS.toRealPath().relativize(DOCS.resolve(page).toRealPath()).toString();
-
-        // Then
-        assertThat(withoutLinks(html(page))).isEqualTo(withoutLinks(html(target))).contains("<h1");
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
+    @MethodSource({"pages", "formerNames"})
     void shouldLinkOnlyToWhatExists(String page) {
         // Given
         URI base = URI.create("/docs/" + page);
@@ -91,6 +80,8 @@ class ManualTest {
     @EnumSource
     void shouldDescribeEveryAlertOfTheCatalogue(AlertKind alert) {
         assertResolves(URI.create(alert.runbook()));
+        assertThat(DOCS.resolve(URI.create(AlertKind.Page.locate(alert.runbook())).getPath()))
+                .exists();
         assertResolves(URI.create("reference/alerts.md#" + alert.label()));
     }
 
@@ -143,9 +134,5 @@ class ManualTest {
         return RENDERED.computeIfAbsent(
                 page,
                 _ -> Manual.html(page).orElseThrow(() -> new AssertionError("no page " + page)));
-    }
-
-    private static String withoutLinks(String html) {
-        return LINK.matcher(html).replaceAll("");
     }
 }

@@ -133,7 +133,7 @@ class HttpPostTest {
         // Then
         assertThat(requests.take().body())
                 .contains("critical: orders pg1: pg1 &lt;needs&gt; you &amp; me")
-                .contains("https://pgbaton.example.org/docs/refusals.md#disk-full)")
+                .contains("https://pgbaton.example.org/docs/reference/alerts.md#disk-full)")
                 .contains("\"mrkdwn\":false");
     }
 
@@ -161,7 +161,8 @@ class HttpPostTest {
                 .contains("\"dedup_key\":\"pgbaton/orders/disk-full/pg1\"")
                 .contains("\"summary\":\"orders: pg1 <needs> you & me\"")
                 .contains("\"severity\":\"critical\"")
-                .contains("\"href\":\"https://pgbaton.example.org/docs/refusals.md#disk-full\"");
+                .contains(
+                        "\"href\":\"https://pgbaton.example.org/docs/reference/alerts.md#disk-full\"");
         assertThat(requests.take().body())
                 .contains("\"event_action\":\"resolve\"")
                 .contains("\"dedup_key\":\"pgbaton/orders/disk-full/pg1\"");

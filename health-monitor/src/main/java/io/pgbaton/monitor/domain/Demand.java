@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks what each cluster's decider needs from this monitor, as its polls show
- * (docs/decisions/0145). A decider that is not known to poll gets everything. All times are from a
- * monotonic clock. Thread-safe.
+ * (docs/design/decisions/0145). A decider that is not known to poll gets everything. All times are
+ * from a monotonic clock. Thread-safe.
  */
 public final class Demand {
 
@@ -135,7 +135,7 @@ public final class Demand {
 
     /**
      * Returns whether a cluster's decider is busy with other clusters, so that it would not act on
-     * a failure now (docs/decisions/0165).
+     * a failure now (docs/design/decisions/0165).
      */
     public boolean awaitsTurn(String cluster, long now) {
         Poll poll = decidersPoll(cluster, now);

@@ -34,7 +34,7 @@ final class PasswordRotation {
     private static final List<Role> ROLES = List.of(Role.CONTROL, Role.MONITOR, Role.REPLICATION);
     private static final List<String> SQL =
             Pattern.compile("(?s)```sql\n(.*?)```")
-                    .matcher(read(Path.of("../docs/passwords.md")))
+                    .matcher(read(Path.of("../docs/operate/passwords.md")))
                     .results()
                     .map(block -> block.group(1))
                     .toList();

@@ -250,7 +250,7 @@ class KafkaTopicsIT {
     }
 
     private static void grantAsTheManualSays() throws Exception {
-        String manual = Files.readString(Path.of("../docs/kafka.md"));
+        String manual = Files.readString(Path.of("../docs/install/kafka.md"));
         var rows =
                 Pattern.compile("(?m)^\\| (topic|group) `(\\S+)` \\| `(\\w+)` \\|")
                         .matcher(manual)

@@ -12,7 +12,7 @@ import io.pgbaton.operator.objects.Names;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Defines who may access which keys in etcd (docs/decisions/0136). */
+/** Defines who may access which keys in etcd (docs/design/decisions/0136). */
 public record EtcdUsers(EtcdAccounts accounts) {
 
     /**

@@ -9,7 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a step of replacing the CA is complete (docs/decisions/0153). Used by one thread.
+ * Decides when a step of replacing the CA is complete (docs/design/decisions/0153). Used by one
+ * thread.
  */
 final class Replacement {
 

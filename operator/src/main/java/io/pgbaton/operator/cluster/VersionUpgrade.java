@@ -27,8 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts and cancels the major upgrade that {@code spec.postgres} asks for (docs/decisions/0156).
- * The coordinator carries it out, and an administrator requests each switch and the end.
+ * Starts and cancels the major upgrade that {@code spec.postgres} asks for
+ * (docs/design/decisions/0156). The coordinator carries it out, and an administrator requests each
+ * switch and the end.
  *
  * @param latest the latest upgrade, which may have ended; null if there has been none
  */

@@ -131,7 +131,7 @@ public final class Pods {
 
     /**
      * Returns a pod that only prefers a host of its own, so that it can always return to its volume
-     * (docs/decisions/0152).
+     * (docs/design/decisions/0152).
      */
     static PodSpecBuilder podWithVolume(Blueprint blueprint, LabelSelector own) {
         return pod(blueprint, own)

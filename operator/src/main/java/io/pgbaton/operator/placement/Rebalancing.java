@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the pod of one group to replace so that the group is spread over hosts and zones again
- * (docs/decisions/0152). Kubernetes applies spread constraints only when it schedules a pod. Used
- * by one thread at a time.
+ * (docs/design/decisions/0152). Kubernetes applies spread constraints only when it schedules a pod.
+ * Used by one thread at a time.
  */
 public final class Rebalancing {
 

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Recognizes evidence without any sign of a failure. No primary can be convicted on such evidence,
- * so it may be older than any other (docs/decisions/0145).
+ * so it may be older than any other (docs/design/decisions/0145).
  */
 public final class CalmEvidence {
 

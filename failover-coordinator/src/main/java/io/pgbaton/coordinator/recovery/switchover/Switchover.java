@@ -34,8 +34,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One run of a planned switchover (docs/design/failover.md, "Switchover"; docs/decisions/0023,
- * 0025).
+ * One run of a planned switchover (docs/design/failover.md, "Switchover";
+ * docs/design/decisions/0023, 0025).
  *
  * <ol>
  *   <li>Calm: wait for the running transactions to end, while clients keep working.

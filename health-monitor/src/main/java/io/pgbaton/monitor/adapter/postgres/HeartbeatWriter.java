@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The row is updated in place and needs no disk space, whereas a client's insert does. Some
  * heartbeats therefore also make the server write 1 MB to a temporary file, which is deleted
  * immediately and generates no WAL. On a full disk that fails with SQLSTATE 53100
- * (docs/decisions/0034).
+ * (docs/design/decisions/0034).
  */
 public final class HeartbeatWriter implements AutoCloseable {
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes one node over a connection that stays open between probes. A probe that times out leaves
  * its query running, and a later probe returns the answer, so a slow server needs no new login. The
- * connection is kept until another one works (docs/decisions/0142). Used by a single thread.
+ * connection is kept until another one works (docs/design/decisions/0142). Used by a single thread.
  */
 public final class NodeObserver implements AutoCloseable {
 

@@ -23,7 +23,7 @@ public enum RecoveryPhase {
      * The journal records the candidate, its quorum rule and the fork. The promotion may have been
      * sent once the candidate was armed with that rule, and its outcome is unknown until it is
      * observed. Earlier versions had additional phases before this one, which a successor handles
-     * in the same way (docs/decisions/0069).
+     * in the same way (docs/design/decisions/0069).
      */
     @JsonAlias({"CHOSEN", "ARMED"})
     PROMOTING,
@@ -53,7 +53,7 @@ public enum RecoveryPhase {
 
     /**
      * Returns the phases that may directly follow this one. An epoch in which no primary has been
-     * chosen yet is always continued, never abandoned (docs/decisions/0069).
+     * chosen yet is always continued, never abandoned (docs/design/decisions/0069).
      */
     public Set<RecoveryPhase> next() {
         return NEXT.getOrDefault(this, Set.of());

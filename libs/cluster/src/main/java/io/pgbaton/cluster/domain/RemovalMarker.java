@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record on a node that its cluster was removed from pgbaton, which lets the node start without
  * etcd. The marker is valid only together with the promise that it names. An adoption raises the
- * promise, and so cancels the marker (docs/decisions/0134-a-removal-is-recorded-on-the-nodes.md).
+ * promise, and so cancels the marker
+ * (docs/design/decisions/0134-a-removal-is-recorded-on-the-nodes.md).
  *
  * @param node the node on which the marker was written; a base backup copies it to other nodes
  * @param primary whether that node was the primary

@@ -30,7 +30,7 @@ import io.pgbaton.cluster.domain.upgrade.UpgradeRehearsal;
 import java.time.Instant;
 
 /**
- * An etcd key together with the type of its value. architecture.md lists the paths.
+ * An etcd key together with the type of its value. docs/design/etcd-keys.md lists the paths.
  *
  * @param path the full key
  * @param type the record that the key's JSON value is parsed into

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests epochs that were abandoned before any standby was repointed to their candidate
- * (docs/decisions/0045).
+ * (docs/design/decisions/0045).
  */
 class UnfollowedEpochTest {
 

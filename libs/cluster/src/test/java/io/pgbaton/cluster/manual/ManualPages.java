@@ -130,7 +130,6 @@ public final class ManualPages {
                             Stream.of("README.md", "CONTRIBUTING.md", "ansible/README.md")
                                     .map(ROOT::resolve),
                             docs.filter(page -> page.toString().endsWith(".md"))
-                                    .filter(page -> !Files.isSymbolicLink(page))
                                     .filter(page -> !name(page).contains("/decisions/"))
                                     .sorted())
                     .toList();

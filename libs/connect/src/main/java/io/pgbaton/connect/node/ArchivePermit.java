@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * Allows a primary to archive WAL. The setting {@code pgbaton.archive} names the epoch and timeline
- * for which {@code pgbaton-archive} may run (docs/decisions/0083-only-a-sealed-epoch-archives.md).
+ * for which {@code pgbaton-archive} may run
+ * (docs/design/decisions/0083-only-a-sealed-epoch-archives.md).
  *
  * <p>This class takes the control sessions' advisory lock only if it is free, and terminates no
  * other session. A failover or switchover that starts terminates this session (I11), never the

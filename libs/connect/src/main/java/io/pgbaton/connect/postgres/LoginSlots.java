@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Allows one unfinished login for each node and purpose, and keeps it for the next caller if its
- * own caller stops waiting (docs/decisions/0143). Thread-safe.
+ * own caller stops waiting (docs/design/decisions/0143). Thread-safe.
  */
 final class LoginSlots {
 

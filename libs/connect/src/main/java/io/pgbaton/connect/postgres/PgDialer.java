@@ -41,7 +41,7 @@ import java.util.function.LongSupplier;
  * use virtual threads and never an event loop.
  *
  * <p>The dialer owns the socket of each login. When the caller's timeout expires, the socket is
- * closed, unless the login is {@linkplain Login#resumable resumable} (docs/decisions/0143).
+ * closed, unless the login is {@linkplain Login#resumable resumable} (docs/design/decisions/0143).
  */
 public final class PgDialer implements NodeDialer {
 

@@ -1,4 +1,4 @@
-/** Keeps retries from adding to an overload (docs/decisions/0143). */
+/** Keeps retries from adding to an overload (docs/design/decisions/0143). */
 @NullMarked
 package io.pgbaton.connect.retry;
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The etcd keys of the audit log
- * (docs/decisions/0133-the-audit-log-is-written-with-the-request.md).
+ * (docs/design/decisions/0133-the-audit-log-is-written-with-the-request.md).
  */
 public final class AuditKeys {
 

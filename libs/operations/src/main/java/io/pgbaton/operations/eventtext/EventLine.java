@@ -1,5 +1,6 @@
 package io.pgbaton.operations.eventtext;
 
+import io.pgbaton.cluster.domain.alert.AlertKind;
 import io.pgbaton.events.AlertOpened;
 import io.pgbaton.events.AlertResolved;
 import io.pgbaton.events.BackupCompleted;
@@ -154,7 +155,12 @@ public final class EventLine {
             case PoolDrifted e ->
                     "epoch %d, expected %s, found %s".formatted(e.epoch(), e.expected(), e.found());
             case AlertOpened e ->
-                    "%s %s: %s (docs/%s)".formatted(e.severity(), e.alert(), e.text(), e.runbook());
+                    "%s %s: %s (docs/%s)"
+                            .formatted(
+                                    e.severity(),
+                                    e.alert(),
+                                    e.text(),
+                                    AlertKind.Page.locate(e.runbook()));
             case AlertResolved e -> e.alert() + " is resolved";
             case BackupCompleted e ->
                     "%d MB in %s ms, requested by %s"

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a node log in to other nodes as a standby would, with its own password file, certificates
- * and network route (docs/decisions/0111). The test uses a separate connection, so a running stream
- * is not affected.
+ * and network route (docs/design/decisions/0111). The test uses a separate connection, so a running
+ * stream is not affected.
  */
 public final class ReplicationLoginProbe {
 

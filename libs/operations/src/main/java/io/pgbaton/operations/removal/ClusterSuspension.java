@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Hides a cluster from the services without losing its state, and brings it back
- * (docs/decisions/0136). Unlike a {@link ClusterRemoval}, this needs no running node and changes
- * none. Each method can be repeated after an interruption.
+ * (docs/design/decisions/0136). Unlike a {@link ClusterRemoval}, this needs no running node and
+ * changes none. Each method can be repeated after an interruption.
  */
 public record ClusterSuspension(Store store, String cluster) {
 

@@ -2,6 +2,7 @@ package io.pgbaton.cluster.domain.alert;
 
 import java.util.Collection;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The catalogue of all alerts. Users' routing rules depend on the {@link #label}, so a constant is
@@ -97,14 +98,26 @@ public enum AlertKind {
 
     /** The pages of the manual that describe alerts. */
     public enum Page {
-        // The operator and the deciders of released versions recognize alerts by these names.
-        ALERTS("refusals.md"),
-        BACKUPS("backups.md");
+        ALERTS("refusals.md", "reference/alerts.md"),
+        BACKUPS("backups.md", "operate/backups.md");
 
+        /** The operator and the deciders of released versions recognize alerts by this name. */
         private final String file;
 
-        Page(String file) {
+        private final String path;
+
+        Page(String file, String path) {
             this.file = file;
+            this.path = path;
+        }
+
+        /** Returns the section that a stored alert's runbook refers to, relative to docs/. */
+        public static String locate(String runbook) {
+            return Stream.of(values())
+                    .filter(page -> runbook.startsWith(page.file))
+                    .map(page -> page.path + runbook.substring(page.file.length()))
+                    .findFirst()
+                    .orElse(runbook);
         }
 
         /** Returns whether a stored alert refers to this page. */
@@ -128,7 +141,7 @@ public enum AlertKind {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the alert's section of the manual, relative to docs/. */
+    /** Returns the alert's section of the manual, as it is stored; see {@link Page#locate}. */
     public String runbook() {
         return page.file + "#" + label();
     }

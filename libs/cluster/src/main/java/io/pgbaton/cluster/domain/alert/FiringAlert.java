@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param subject the name of the node, pool or cluster that the alert is about
  * @param alert the alert's stable name, unique in combination with the subject
  * @param severity {@code info}, {@code warning} or {@code critical}
- * @param runbook the page that describes what to do, relative to docs/
+ * @param runbook the page that describes what to do, below the gateway's /docs/
  * @param since when the alert started firing; not affected by later changes to its text or severity
  */
 public record FiringAlert(
