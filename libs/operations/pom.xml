@@ -96,6 +96,7 @@
               </excludedClasses>
               <targetTests>
                 <param>io.pgbaton.operations.readiness.*</param>
+                <param>io.pgbaton.operations.status.SlotLinesTest</param>
               </targetTests>
               <mutationThreshold>85</mutationThreshold>
             </configuration>

@@ -218,6 +218,11 @@ final class ComponentWatch {
                         health.reachable().stream()
                                 .filter(member -> !learners.contains(member))
                                 .toList(),
-                        registered.coordinators()));
+                        registered.coordinators().stream()
+                                .map(
+                                        member ->
+                                                new ComponentStatus.Instance(
+                                                        member.id(), member.address()))
+                                .toList()));
     }
 }

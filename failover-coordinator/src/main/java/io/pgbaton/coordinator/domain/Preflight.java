@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.domain;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -12,6 +11,7 @@ import io.pgbaton.coordinator.domain.evidence.PoolReachability;
 import io.pgbaton.coordinator.domain.verdict.Judgement;
 import io.pgbaton.coordinator.domain.verdict.Verdict;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import io.pgbaton.operations.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -16,6 +15,7 @@ import io.pgbaton.coordinator.journal.JournalStore;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.RecoveryContext;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,13 +64,12 @@ final class FailoverSlotMaintenance {
                 continue;
             }
             String loaded = decoding.synchronizedStandbySlots();
+            boolean supported = FailoverSlots.isSupported(state.serverVersion());
             if (!FailoverSlots.areEnabled(context.spec())) {
                 resetIfOwn(access, node.name(), loaded);
-            } else if (!FailoverSlots.isSupported(state.serverVersion())) {
-                continue;
-            } else if (node.name().equals(topology.primary())) {
+            } else if (supported && node.name().equals(topology.primary())) {
                 maintainPrimary(new RuleChange(access, journal), topology, loaded);
-            } else if (state.inRecovery()) {
+            } else if (supported && state.inRecovery()) {
                 maintainStandby(
                         access, node.name(), loaded, FailoverSlots.obsoleteOn(state, primary));
             }

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.maintenance;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
@@ -13,6 +12,7 @@ import io.pgbaton.coordinator.recovery.Marking;
 import io.pgbaton.coordinator.recovery.NodeAccess;
 import io.pgbaton.coordinator.recovery.Poll;
 import io.pgbaton.coordinator.recovery.WaitProof;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import java.util.Set;
 import java.util.TreeSet;
 

@@ -2,7 +2,6 @@ package io.pgbaton.coordinator.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Hold;
 import io.pgbaton.cluster.domain.Identities;
 import io.pgbaton.cluster.domain.ReplicationRoutes;
@@ -21,6 +20,7 @@ import io.pgbaton.operations.adoption.AdoptionSurvey;
 import io.pgbaton.operations.migration.Migration;
 import io.pgbaton.operations.migration.MigrationRequest;
 import io.pgbaton.operations.patroni.PatroniState;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import io.pgbaton.operations.readiness.LoginAttempt;
 import io.pgbaton.operations.readiness.ReplicationLoginProbe;
 import io.pgbaton.operations.requests.RunningOperations;

@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.model;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

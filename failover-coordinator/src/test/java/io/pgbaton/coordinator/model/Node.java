@@ -1,6 +1,6 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import org.jspecify.annotations.Nullable;
 
 /**

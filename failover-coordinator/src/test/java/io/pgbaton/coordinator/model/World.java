@@ -1,7 +1,7 @@
 package io.pgbaton.coordinator.model;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.StandbyNames;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

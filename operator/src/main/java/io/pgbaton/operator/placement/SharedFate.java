@@ -2,9 +2,9 @@ package io.pgbaton.operator.placement;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.pgbaton.cluster.domain.FailureForecast;
-import io.pgbaton.cluster.domain.Survivors;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.readiness.Survivors;
 import io.pgbaton.operator.objects.Installation;
 import io.pgbaton.operator.status.Finding;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.domain.finding;
 
-import io.pgbaton.cluster.store.Member;
 import io.pgbaton.events.PoolObserved;
 import java.util.Collection;
 import java.util.List;
@@ -44,12 +43,15 @@ public record ComponentStatus(
         Map<String, List<String>> poolsPaused,
         Addresses addresses) {
 
+    /** A running service, with its instance name and the address of its HTTP interface. */
+    public record Instance(String name, String address) {}
+
     /**
      * The addresses of the components that a failover needs, besides the health-monitors.
      *
      * @param etcdVoters the etcd members that respond and count toward the quorum
      */
-    public record Addresses(List<String> etcdVoters, List<Member> coordinators) {
+    public record Addresses(List<String> etcdVoters, List<Instance> coordinators) {
         public static final Addresses NONE = new Addresses(List.of(), List.of());
     }
 

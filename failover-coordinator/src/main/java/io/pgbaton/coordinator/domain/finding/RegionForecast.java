@@ -1,9 +1,9 @@
 package io.pgbaton.coordinator.domain.finding;
 
 import io.pgbaton.cluster.domain.FailureForecast.Loss;
-import io.pgbaton.cluster.domain.Survivors;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.operations.readiness.Survivors;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -119,7 +119,7 @@ record RegionForecast(
 
     private Stream<Located> coordinators() {
         return parts.addresses().coordinators().stream()
-                .map(member -> locate(member.address(), member.id()));
+                .map(instance -> locate(instance.address(), instance.name()));
     }
 
     private Located locate(String address, String name) {

@@ -8,7 +8,6 @@ import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
-import io.pgbaton.cluster.store.Member;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -150,8 +149,8 @@ class RegionForecastTest {
                         new ComponentStatus.Addresses(
                                 List.of("http://s1:2379", "http://s2:2379", "s3:2379"),
                                 List.of(
-                                        new Member("one", "s1:8082", Instant.EPOCH),
-                                        new Member("two", "s2:8082", Instant.EPOCH))));
+                                        new ComponentStatus.Instance("one", "s1:8082"),
+                                        new ComponentStatus.Instance("two", "s2:8082"))));
         return new RegionForecast(spec, topology, parts, voters, Set.of("x", "y", "z"))
                 .losses(true);
     }

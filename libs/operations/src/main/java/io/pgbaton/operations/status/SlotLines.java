@@ -1,12 +1,12 @@
 package io.pgbaton.operations.status;
 
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeObserved;
 import io.pgbaton.events.NodeState;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import io.pgbaton.operations.status.ClusterStatus.SlotLine;
 import java.time.Instant;
 import java.util.Collection;

@@ -3,13 +3,13 @@ package io.pgbaton.operations.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.FailoverSlots;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpecReader;
 import io.pgbaton.events.NodeState;
 import io.pgbaton.events.NodeState.LogicalDecoding;
 import io.pgbaton.events.NodeState.LogicalSlot;
+import io.pgbaton.operations.readiness.FailoverSlots;
 import io.pgbaton.operations.status.ClusterStatus.SlotLine;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,8 @@
-package io.pgbaton.cluster.domain;
+package io.pgbaton.operations.readiness;
 
 import io.pgbaton.cluster.domain.FailureForecast.Loss;
+import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
-package io.pgbaton.cluster.domain;
+package io.pgbaton.operations.readiness;
 
+import io.pgbaton.cluster.domain.QuorumRule;
+import io.pgbaton.cluster.domain.SlotNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.events.NodeState;
 import java.util.List;
