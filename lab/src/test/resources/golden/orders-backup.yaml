@@ -511,6 +511,7 @@ data:
   wal-g-15.json: '...'
   wal-g-16.json: '...'
   wal-g-18.json: '...'
+  wal-g-19.json: '...'
   wal-g.json: '...'
 kind: Secret
 metadata:
