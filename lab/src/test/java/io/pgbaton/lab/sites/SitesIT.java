@@ -38,7 +38,6 @@ class SitesIT {
         PostgresServer node = SITES.lab().node(standby.nodes().getFirst());
         Path hba = SITES.lab().run().of(node.name()).resolve("data/pg_hba.conf");
         String rules = Files.readString(hba);
-        String remote = SITES.lab().node(SITES.serving().nodes().getLast()).address();
         awaitSiteStatus(
                 standby,
                 "A takeover would work; last checked at",
@@ -47,8 +46,7 @@ class SitesIT {
         // When
         Files.writeString(
                 hba,
-                "host replication all %s/32 reject\nhost orders app all reject\n".formatted(remote)
-                        + rules);
+                "host replication pgbaton_repl all reject\nhost orders app all reject\n" + rules);
         node.asSuperuser("select pg_reload_conf()");
         assertThatThrownBy(() -> SITES.cluster().cli(standby, "site", "take", "--dry-run"))
                 .isInstanceOf(LabFailure.class);
@@ -59,7 +57,7 @@ class SitesIT {
                     site,
                     "NOT READY",
                     "would refuse role app",
-                    "cannot log in to this node as the replication role");
+                    "pg1, pg2, pg3, pg5 cannot log in to this node as the replication role");
         }
         Files.writeString(hba, rules);
         node.asSuperuser("select pg_reload_conf()");
