@@ -52,7 +52,7 @@ class RollingRestartIT {
                 .forEach(
                         node ->
                                 node.asSuperuser(
-                                        "alter system set autovacuum_max_workers = 5;\n"
+                                        "alter system set max_files_per_process = 900;\n"
                                                 + "select pg_reload_conf();\n"));
         await().atMost(SOON)
                 .untilAsserted(
@@ -71,7 +71,7 @@ class RollingRestartIT {
         assertThat(told).contains("every node is back in sync");
         assertThat(ADOPTED.topology().primary()).isNotEqualTo(before.primary());
         for (PostgresServer node : lab.nodes()) {
-            assertThat(show(node, "autovacuum_max_workers")).as(node.name()).isEqualTo("5");
+            assertThat(show(node, "max_files_per_process")).as(node.name()).isEqualTo("900");
         }
         assertThat(ADOPTED.topology().rule().voters()).hasSize(2);
     }
@@ -124,6 +124,7 @@ class RollingRestartIT {
     void shouldLowerALimitThatWasChangedByHand() throws SQLException {
         // Given
         String primary = ADOPTED.topology().primary();
+        String original = show(lab.node(primary), "max_locks_per_transaction");
         setLocks("set max_locks_per_transaction = 32");
         await().atMost(SOON)
                 .ignoreException(LabFailure.class)
@@ -152,7 +153,7 @@ class RollingRestartIT {
 
         // Then
         for (PostgresServer node : lab.nodes()) {
-            assertThat(show(node, "max_locks_per_transaction")).as(node.name()).isEqualTo("64");
+            assertThat(show(node, "max_locks_per_transaction")).as(node.name()).isEqualTo(original);
         }
     }
 
