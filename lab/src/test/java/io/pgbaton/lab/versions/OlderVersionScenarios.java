@@ -170,7 +170,7 @@ abstract class OlderVersionScenarios {
 
             // Then
             assertThat(cluster.topology().primary()).isEqualTo(next);
-            assertThat(sql(next, "show server_version")).startsWith(target + ".");
+            assertThat(sql(next, "show server_version_num")).startsWith(target + "00");
             assertThat(sql(next, "show data_checksums")).isEqualTo(checksums);
             assertThat(
                             sql(
