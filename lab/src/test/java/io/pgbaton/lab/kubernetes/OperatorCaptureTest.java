@@ -24,6 +24,7 @@ abstract class OperatorCaptureTest {
         ORDERS.create(
                 "database: orders",
                 "postgres: 19",
+                "imageTag: versions",
                 "roles: [{ name: capture, replication: true }]",
                 "parameters: { hot_standby_feedback: \"on\", sync_replication_slots: \"on\" }");
         ORDERS.awaitSettled();
