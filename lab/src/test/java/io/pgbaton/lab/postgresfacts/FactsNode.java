@@ -207,6 +207,20 @@ record FactsNode(Lab lab, String name) {
     }
 
     /**
+     * Promotes the node while one of its processes is suspended.
+     *
+     * @return true if the node has left recovery; false if the promotion waits for that process, as
+     *     it can from version 19 on
+     */
+    boolean promoteDespiteSuspendedProcess() {
+        String blocked =
+                "select exists (select from pg_stat_activity where backend_type = 'startup' and wait_event = 'ProcSignalBarrier')";
+        promote();
+        await().atMost(FactsLab.SOON).until(() -> !inRecovery() || isTrue(blocked));
+        return !inRecovery();
+    }
+
+    /**
      * Runs a checkpoint. When this returns, the checkpointer has also processed all earlier
      * configuration reloads.
      */

@@ -32,10 +32,10 @@ class RevocationIT {
 
     /**
      * T2: a WAL receiver that is connecting to a frozen upstream has a row in pg_stat_activity, but
-     * none in pg_stat_wal_receiver.
+     * before version 19 none in pg_stat_wal_receiver.
      */
     @Test
-    void T2_shouldShowAConnectingWalReceiverOnlyInPgStatActivity() {
+    void T2_shouldShowAConnectingWalReceiverOnlyInPgStatActivityBeforeVersion19() {
         // Given
         FactsNode standby = facts.standby("pg2");
 
@@ -44,12 +44,12 @@ class RevocationIT {
 
         // Then
         assertThat(standby.receivers()).isEqualTo("1");
-        assertThat(standby.receiverStatus()).isNull();
+        assertThat(standby.receiverStatus()).isEqualTo(statusWhileConnecting(standby));
     }
 
     /**
      * T2: while the startup process is stalled, primary_conninfo can be empty and
-     * pg_stat_wal_receiver can show no receiver, yet the standby later receives more WAL.
+     * pg_stat_wal_receiver can show no connected receiver, yet the standby later receives more WAL.
      */
     @Test
     void T2_shouldReceiveMoreWalAfterNoReceiverWasSeenWhenTheStartupProcessIsStalled() {
@@ -58,7 +58,7 @@ class RevocationIT {
         dialFrozenPrimary(standby);
         try (StoppedProcess startup = standby.stop("startup")) {
             standby.clearPrimaryConninfo();
-            assertThat(standby.receiverStatus()).isNull();
+            assertThat(standby.receiverStatus()).isEqualTo(statusWhileConnecting(standby));
             String seen =
                     standby.ask(
                             "select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())");
@@ -230,6 +230,12 @@ class RevocationIT {
                                         "select exists (select from pg_stat_activity where"
                                                 + " backend_type = 'walreceiver' and"
                                                 + " wait_event ilike 'libpqwalreceiverconnect')"));
+    }
+
+    private static @Nullable String statusWhileConnecting(FactsNode standby) {
+        return standby.isTrue("select current_setting('server_version_num')::int >= 190000")
+                ? "connecting"
+                : null;
     }
 
     private static void awaitPaused(FactsNode standby) {

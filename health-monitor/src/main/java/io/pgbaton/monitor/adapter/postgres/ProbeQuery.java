@@ -18,6 +18,8 @@ import io.pgbaton.connect.node.LimitPause;
  *       retried once.
  *   <li>{@code pg_file_settings} parses the configuration files on each read, and {@code
  *       pg_settings} has hundreds of rows. Both are therefore read only in a full probe.
+ *   <li>PostgreSQL 19 also lists a WAL receiver that is still connecting [T2]. It is left out, so
+ *       that a reported receiver has reached its upstream server on every version.
  * </ul>
  */
 final class ProbeQuery {
@@ -43,7 +45,7 @@ final class ProbeQuery {
             (select json_build_object('status', status, 'host', sender_host, 'port', sender_port, \
             'slot', slot_name, 'timeline', received_tli, 'age', \
             (extract(epoch from clock_timestamp() - last_msg_receipt_time) * 1000)::bigint)::text \
-            from pg_stat_wal_receiver) as receiver,
+            from pg_stat_wal_receiver where status is distinct from 'connecting') as receiver,
             (select json_agg(json_build_object('name', application_name, 'state', state, \
             'sync', sync_state, 'flush', flush_lsn::text, 'lag', \
             pg_wal_lsn_diff(coalesce(w.write_lsn, w.replay_lsn), flush_lsn)::bigint))::text \
