@@ -33,8 +33,8 @@
     - name: Print the connection string for clients
       ansible.builtin.debug:
         msg: >-
-          postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@{{ groups['pgbaton']
+          postgresql://{{ 'USER' if pgbaton_take_over else pgbaton_owner }}:PASSWORD@{{ pgbaton_local_hosts
           | map('extract', hostvars, 'pgbaton_host_address') | map('regex_replace', '$', ':6432') | join(',') }}/{{ pgbaton_database }}
           {{ 'with your existing users and passwords' if pgbaton_take_over
           else 'where PASSWORD is the entry "owner" in ' ~ pgbaton_secrets_file }}
-      run_once: true
+      when: inventory_hostname == pgbaton_local_hosts | select('in', ansible_play_hosts) | first

@@ -1,6 +1,7 @@
 ---
 pgbaton_cluster: main
 pgbaton_engine: streaming
+pgbaton_site: ""
 pgbaton_postgres_version: "17"
 pgbaton_database: app
 pgbaton_databases: ["{{ pgbaton_database }}"]
@@ -11,8 +12,9 @@ pgbaton_packages: ""
 pgbaton_clients: [samenet]
 pgbaton_tls: true
 pgbaton_take_over: false
-pgbaton_etcd_hosts: "{{ groups['pgbaton'][:3] }}"
-pgbaton_kafka_hosts: "{{ groups['pgbaton'][:1] }}"
+# Ansible validates these variables before the role has set pgbaton_local_hosts.
+pgbaton_etcd_hosts: "{{ (pgbaton_local_hosts | default([]))[:3] }}"
+pgbaton_kafka_hosts: "{{ (pgbaton_local_hosts | default([]))[:1] }}"
 pgbaton_pgpool: false
 pgbaton_pgpool_watchdog: false
 pgbaton_haproxy: false

@@ -64,7 +64,7 @@ argument_specs:
         type: bool
         default: true
       pgbaton_etcd_hosts:
-        description: The hosts that run an etcd member. A lost host can be replaced by a new one with the same inventory name.
+        description: The hosts that run an etcd member, by default the first three of the site. A lost host can be replaced by a new one with the same inventory name.
         type: list
         elements: str
       pgbaton_kafka_hosts:
@@ -134,6 +134,12 @@ argument_specs:
           timeline:
             description: Recover along this timeline.
             type: int
+      pgbaton_site:
+        description: >-
+          The data center of the host, in a cluster with two sites. The site of the inventory's first host is the first site, and has the
+          initial primary. Neither the names nor their order can be changed later.
+        type: str
+        default: ""
       region:
         description: The region in which the host is located.
         type: str

@@ -29,10 +29,20 @@
       most 54 letters, digits, hyphens, dots and underscores, and begins and ends with a letter or digit.
     quiet: true
 
-- name: Record the host's address and region as facts
-  ansible.builtin.set_fact:
-    pgbaton_host_address: "{{ pgbaton_address | default(ansible_host | default(inventory_hostname)) }}"
-    pgbaton_host_region: "{{ region | default('default') }}"
+- name: Determine the hosts' addresses and sites
+  ansible.builtin.import_tasks: hosts.yml
+
+- name: Check the requirements of two sites
+  ansible.builtin.include_tasks: sites.yml
+  when: pgbaton_two_sites
+
+# A new host learns from the others whether etcd and the database already exist.
+- name: Check that --limit selects whole sites
+  ansible.builtin.assert:
+    that: pgbaton_local_hosts | difference(ansible_play_hosts_all) | length == 0
+    fail_msg: The hosts {{ pgbaton_local_hosts | join(', ') }} must be configured together. Omit --limit, or name all of them.
+    quiet: true
+  any_errors_fatal: true
 
 - name: Check whether pgbaton is installed
   ansible.builtin.stat:

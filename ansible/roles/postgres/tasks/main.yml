@@ -13,18 +13,26 @@
   register: postgres_asks
 
 # Once pgbaton manages the cluster (postgres_led), no host initializes its own database: a new host clones the current primary.
+# The hosts of a second site always do so.
 - name: Determine whether pgbaton manages the cluster, and which host is the initial primary
   ansible.builtin.set_fact:
-    postgres_led: >-
-      {{ groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_asks', 'defined')
-      | selectattr('postgres_asks.stat.exists') | length > 0 }}
-    postgres_first: >-
-      {{ (groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_has_data', 'defined')
-      | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname')
-      + groups['pgbaton']) | first }}
-    postgres_hosts_with_data: >-
-      {{ groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_has_data', 'defined')
-      | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname') }}
+    postgres_led: "{{ pgbaton_host_site != pgbaton_sites[0] or postgres_checked | selectattr('postgres_asks.stat.exists') | length > 0 }}"
+    postgres_first: "{{ (postgres_with_data + groups['pgbaton']) | first }}"
+    postgres_hosts_with_data: "{{ postgres_with_data }}"
+  vars:
+    postgres_checked: "{{ groups['pgbaton'] | map('extract', hostvars) | selectattr('postgres_asks', 'defined') }}"
+    postgres_with_data: "{{ postgres_checked | selectattr('postgres_has_data.stat.exists') | map(attribute='inventory_hostname') }}"
+
+# After a takeover, the only copies of the database may be at the site that this run cannot see.
+- name: Check that no host outside this run can have the database
+  ansible.builtin.assert:
+    that: groups['pgbaton'] | difference(ansible_play_hosts) | length == 0
+    fail_msg: >-
+      No database is created, because it may already exist on {{ groups['pgbaton'] | reject('in', ansible_play_hosts) | join(', ') }}.
+      Run the playbook on both sites, without --limit, while those hosts are reachable.
+    quiet: true
+  when: pgbaton_two_sites and postgres_hosts_with_data | length == 0
+  run_once: true
 
 - name: Check the backup repository before a database is created
   ansible.builtin.include_tasks: unused.yml
@@ -76,7 +84,7 @@
     written_notify: Reload PostgreSQL
   loop:
     - { file: pg_hba_pgbaton.conf, lines: "{{ postgres_access }}" }
-    - { file: pg_hba_clients.conf, lines: "{% for client in pgbaton_clients %}host  all  all  {{ client }}  scram-sha-256\n{% endfor %}" }
+    - { file: pg_hba_clients.conf, lines: "{{ postgres_client_access }}" }
   loop_control:
     label: "{{ item.file }}"
 

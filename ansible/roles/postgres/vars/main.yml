@@ -17,3 +17,11 @@ postgres_access: |
   {{ type }}  postgres,replication  pgbaton_repl  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
   {% endfor %}
   host  all  pgbaton,pgbaton_monitor,pgbaton_repl  all  reject
+# The lines of pg_hba.conf for clients. With two sites, each PgBouncer must also reach a primary in the other site's network.
+postgres_client_access: |
+  {% for client in pgbaton_clients %}
+  host  all  all  {{ client }}  scram-sha-256
+  {% endfor %}
+  {% for address in groups['pgbaton'] | map('extract', hostvars, 'pgbaton_host_address') if pgbaton_two_sites %}
+  {{ 'hostssl' if pgbaton_tls else 'host' }}  all  all  {{ address }}{{ '/32' if address is regex('^[0-9.]+$') }}  scram-sha-256
+  {% endfor %}

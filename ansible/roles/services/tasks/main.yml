@@ -100,19 +100,11 @@
   ansible.builtin.include_tasks: silence.yml
   when: pgbaton_take_over
 
-# Changes that others made with "pgbaton apply" are kept. Only the settings whose variables have changed are updated.
-- name: Declare the cluster with pgbaton apply
-  ansible.builtin.command:
-    argv: "{{ services_apply + (['--dry-run'] if ansible_check_mode else []) }}"
-    stdin: "{{ lookup('ansible.builtin.template', 'cluster.yaml.j2') }}"
-  register: services_applied
-  # Do not retry if pgbaton rejected the cluster file, because the result would be the same.
-  until: services_applied.rc == 0 or 'is left as it is' in services_applied.stderr
-  retries: 24
-  delay: 5
-  changed_when: services_applied.stdout is not search('unchanged|nothing differs')
-  check_mode: false
-  run_once: true
+- name: Declare the cluster at each site
+  ansible.builtin.include_tasks: apply.yml
+  loop: "{{ services_one_per_site }}"
+  loop_control:
+    loop_var: services_applying
 
 - name: Save pgbaton's etcd keys every day
   ansible.builtin.include_tasks: keys.yml

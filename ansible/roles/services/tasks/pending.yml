@@ -15,4 +15,4 @@
       Some PostgreSQL settings take effect only after a restart. Point all clients at PgBouncer (port 6432), and then run 'pgbaton restart'
       on one host. No statement fails for clients that use PgBouncer.
   run_once: true
-  when: groups['pgbaton'] | map('extract', hostvars) | map(attribute='services_pending.stdout') | map('int') | sum > 0
+  when: ansible_play_hosts | map('extract', hostvars) | map(attribute='services_pending.stdout') | map('int') | sum > 0

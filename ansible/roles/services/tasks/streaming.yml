@@ -6,6 +6,7 @@
 - name: Set up a new host as a standby
   when: not postgres_has_data.stat.exists and postgres_led
   block:
+    # The clone can take hours, so it does not depend on one SSH connection.
     - name: Clone the current primary
       ansible.builtin.command:
         argv:
@@ -16,7 +17,10 @@
           - --node={{ inventory_hostname }}
           - --data={{ services_data }}
           - --bin=/usr/lib/postgresql/{{ pgbaton_postgres_version }}/bin
+      async: 604800
+      poll: 2
       changed_when: true
+      when: not ansible_check_mode
 
     - name: Start PostgreSQL on the new host
       ansible.builtin.systemd_service:

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The units that are functions of {@code lab/scripts/test-units.sh}. */
 final class ScriptUnits {
@@ -65,9 +66,9 @@ final class ScriptUnits {
                                         KUSTOMIZE,
                                         new MavenTests("kubernetes-pods"),
                                         "kubernetes")));
-        HOSTS_CASE
-                .matcher(TextFiles.read(checkout.resolve("lab/scripts/hosts-test.sh")))
-                .results()
+        Stream.of("hosts-test.sh", "hosts-test-sites.sh", "hosts-test-watchdog.sh")
+                .map(name -> TextFiles.read(checkout.resolve("lab/scripts").resolve(name)))
+                .flatMap(script -> HOSTS_CASE.matcher(script).results())
                 .forEach(found -> units.add(hosts(found.group(1))));
         return units;
     }
