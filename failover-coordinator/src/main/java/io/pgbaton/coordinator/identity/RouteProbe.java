@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.identity;
 
+import java.util.Objects;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.connect.node.ControlSession;
@@ -46,7 +47,7 @@ record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String tar
                                 Sql.literal(spec.credentials().replication().user()),
                                 Sql.literal(conninfo));
         try {
-            Matcher answer = ANSWER.matcher(String.valueOf(session.query(sql, TIMEOUT).single()));
+            Matcher answer = ANSWER.matcher(Objects.requireNonNullElse(session.query(sql, TIMEOUT).single(), ""));
             return answer.matches()
                     ? new RouteChoice.Answer(Long.parseLong(answer.group(1)), answer.group(2))
                     : null;

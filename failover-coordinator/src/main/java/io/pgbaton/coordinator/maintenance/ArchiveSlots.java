@@ -85,7 +85,7 @@ final class ArchiveSlots {
             if (segment == null) {
                 return Optional.of(Lsn.ZERO);
             }
-            long size = Long.parseLong(String.valueOf(archiver.get(0, "size")));
+            long size = archiver.bigint(0, "size");
             return Optional.of(
                     new Lsn(
                             (HexFormat.fromHexDigitsToLong(segment, 8, 16) << 32)

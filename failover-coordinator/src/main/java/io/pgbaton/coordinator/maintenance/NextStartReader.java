@@ -132,7 +132,7 @@ final class NextStartReader {
             Map<String, String> running = byName(settings, "running");
             Map<String, String> configured = byName(settings, "configured");
             Rows facts = session.query(FACTS, PATIENCE);
-            boolean files = "t".equals(facts.get(0, "files"));
+            boolean files = facts.isTrue(0, "files");
             errors.addAll(
                     files
                             ? column(session, "select pgbaton.unusable_files()")
@@ -143,9 +143,9 @@ final class NextStartReader {
                     configured,
                     errors,
                     files,
-                    String.valueOf(facts.get(0, "address")),
-                    Integer.parseInt(String.valueOf(facts.get(0, "slots"))),
-                    Integer.parseInt(String.valueOf(facts.get(0, "logical"))),
+                    facts.text(0, "address"),
+                    facts.integer(0, "slots"),
+                    facts.integer(0, "logical"),
                     asOf == null ? null : Instant.ofEpochMilli(Long.parseLong(asOf)));
         }
     }
@@ -181,14 +181,12 @@ final class NextStartReader {
         Map<String, String> values = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
             values.put(
-                    String.valueOf(rows.get(row, "name")), String.valueOf(rows.get(row, column)));
+                    rows.text(row, "name"), rows.textOrEmpty(row, column));
         }
         return values;
     }
 
     private static List<String> column(Session session, String sql) throws NodeException {
-        return session.query(sql, PATIENCE).values().stream()
-                .map(row -> String.valueOf(row.getFirst()))
-                .toList();
+        return session.query(sql, PATIENCE).firstColumn();
     }
 }

@@ -80,11 +80,11 @@ final class ReceiverTimeouts {
             try (Session session = access.openUnlocked(node)) {
                 state = session.query(STATE, access.timing().step());
             }
-            boolean brief = "t".equals(state.get(0, "standby")) && !lagging;
+            boolean brief = state.isTrue(0, "standby") && !lagging;
             String written = state.get(0, "written");
             boolean due =
                     brief ? Parameters.PRIMARY_RECEIVER_TIMEOUT.equals(written) : written == null;
-            if (due && !("t".equals(state.get(0, "granted")) && write(access, node, brief))) {
+            if (due && !(state.isTrue(0, "granted") && write(access, node, brief))) {
                 return false;
             }
             checked.put(node, new Checked(access.promise().epoch(), lagging));

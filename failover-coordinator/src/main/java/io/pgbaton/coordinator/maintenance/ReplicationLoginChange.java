@@ -51,8 +51,7 @@ final class ReplicationLoginChange {
 
     private static String readConninfo(NodeAccess access, String node) throws NodeException {
         try (Session session = access.openUnlocked(node)) {
-            return String.valueOf(
-                            session.query("show primary_conninfo", access.timing().step()).single())
+            return session.query("show primary_conninfo", access.timing().step()).singleText()
                     .stripTrailing();
         }
     }

@@ -139,7 +139,7 @@ final class MigrationNodes {
         }
         return isSet(row, "standby")
                 ? OwnSetting.REMOVABLE
-                : SyncSettings.onPrimary(String.valueOf(row.get(0, "patronis")), keys.state());
+                : SyncSettings.onPrimary(row.text(0, "patronis"), keys.state());
     }
 
     private static boolean isSet(Rows row, String column) {

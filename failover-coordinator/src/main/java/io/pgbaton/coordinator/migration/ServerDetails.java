@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.migration;
 
+import io.pgbaton.connect.node.Rows;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
@@ -32,16 +33,16 @@ record ServerDetails(
 
     private static final String QUERY =
             """
-    select current_setting('server_version_num'),
-           (pg_is_in_recovery() and not exists (select from pg_stat_wal_receiver where status = 'streaming'))::text,
+    select current_setting('server_version_num') as version,
+           pg_is_in_recovery() and not exists (select from pg_stat_wal_receiver where status = 'streaming') as detached,
            current_setting('max_replication_slots')::int
-             - (select count(*) from pg_replication_slots where slot_name !~ '^pgbaton_[0-9]+_'),
+             - (select count(*) from pg_replication_slots where slot_name !~ '^pgbaton_[0-9]+_') as free_slots,
            exists (select from pg_file_settings
-                    where name = 'synchronous_standby_names' and sourcefile like '%/postgresql.auto.conf')::text,
-           current_setting('config_file'),
-           (select string_agg(distinct sourcefile, chr(10)) from pg_file_settings),
-           current_setting('archive_command'),
-           current_setting('shared_preload_libraries')
+                    where name = 'synchronous_standby_names' and sourcefile like '%/postgresql.auto.conf') as overrides_sync,
+           current_setting('config_file') as config_file,
+           (select string_agg(distinct sourcefile, chr(10)) from pg_file_settings) as loaded_files,
+           current_setting('archive_command') as archive_command,
+           current_setting('shared_preload_libraries') as libraries
     """;
 
     static ServerDetails read(NodeDialer dialer, ClusterSpec spec, ClusterSpec.Node node)
@@ -51,19 +52,8 @@ record ServerDetails(
                         node.address(),
                         Login.readOnly(spec.credentials().control(), ControlSession.DATABASE),
                         TIMEOUT)) {
-            List<String> row =
-                    session.query(QUERY, TIMEOUT).values().getFirst().stream()
-                            .map(String::valueOf)
-                            .toList();
-            return new ServerDetails(
-                    new ServerVersion(Integer.parseInt(row.get(0))),
-                    Boolean.parseBoolean(row.get(1)),
-                    Integer.parseInt(row.get(2)),
-                    Boolean.parseBoolean(row.get(3)),
-                    row.get(4),
-                    row.get(5).lines().toList(),
-                    row.get(6),
-                    row.get(7));
+            Rows row = session.query(QUERY, TIMEOUT);
+return new ServerDetails(new ServerVersion(row.integer(0, "version")), row.isTrue(0, "detached"), row.integer(0, "free_slots"), row.isTrue(0, "overrides_sync"), row.text(0, "config_file"), row.textOrEmpty(0, "loaded_files").lines().toList(), row.text(0, "archive_command"), row.text(0, "libraries"));
         }
     }
 }

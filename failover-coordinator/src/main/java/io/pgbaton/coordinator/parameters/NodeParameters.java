@@ -86,21 +86,21 @@ public record NodeParameters(
         Map<String, State> byName = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
             byName.put(
-                    String.valueOf(rows.get(row, "name")),
+                    rows.text(row, "name"),
                     new State(
                             rows.get(row, "context"),
                             Objects.requireNonNullElse(rows.get(row, "setting"), ""),
                             rows.get(row, "written"),
-                            "t".equals(rows.get(row, "granted")),
+                            rows.isTrue(row, "granted"),
                             "command line".equals(rows.get(row, "source")),
-                            "t".equals(rows.get(row, "pending"))));
+                            rows.isTrue(row, "pending")));
         }
         Rows facts = session.query(FACTS, timeout);
         return new NodeParameters(
                 recorded,
                 byName,
-                Integer.parseInt(String.valueOf(facts.get(0, "slots"))),
-                Long.parseLong(String.valueOf(facts.get(0, "segment"))));
+                facts.integer(0, "slots"),
+                facts.bigint(0, "segment"));
     }
 
     /** Reads the node's record of the parameters that pgbaton has set. */

@@ -66,12 +66,11 @@ public final class Confirmation {
      * the postmaster's settings.
      */
     public String walsenderPids(ControlSession primary) throws NodeException {
-        return String.valueOf(
-                primary.execute(
+        return primary.execute(
                                 "select coalesce(string_agg(pid::text, ','), '0')"
                                         + " from pg_stat_activity"
                                         + " where backend_type = 'walsender'")
-                        .single());
+                        .singleText();
     }
 
     /**

@@ -108,9 +108,9 @@ public final class ConninfoUpdate {
             return false;
         }
         Rows before = control.execute(STREAM);
-        boolean streams = "t".equals(before.get(0, "streams"));
+        boolean streams = before.isTrue(0, "streams");
         if (streams
-                && ("t".equals(before.get(0, "backlog"))
+                && (before.isTrue(0, "backlog")
                         || ReplayMode.read(control).pausedOrDelayed())) {
             return false;
         }
@@ -124,7 +124,7 @@ public final class ConninfoUpdate {
     }
 
     private static boolean hasReconnected(Rows before, Rows now) {
-        return "t".equals(now.get(0, "streams"))
-                && !String.valueOf(before.get(0, "pid")).equals(now.get(0, "pid"));
+        return now.isTrue(0, "streams")
+                && !before.text(0, "pid").equals(now.get(0, "pid"));
     }
 }

@@ -130,7 +130,7 @@ final class HeldFollower {
     private HeldStandbyWal log(String checked) throws NodeException {
         List<Rows> read = control.execute(Positions.END, Revocation.REPLAY);
         String received = read.getLast().get(0, "received");
-        Lsn replayed = Lsn.parse(String.valueOf(read.getLast().get(0, "replayed")));
+        Lsn replayed = read.getLast().lsn(0, "replayed");
         try (Session replication = access.openReplication(control.address().node())) {
             WalPosition position = new Positions(control, replication).read(read.getFirst());
             return new HeldStandbyWal(

@@ -54,8 +54,7 @@ public final class Marking {
     }
 
     private static Lsn written(ControlSession control, String sql) throws NodeException {
-        return Lsn.parse(
-                String.valueOf(control.execute(sql, Positions.FLUSHED).getLast().single()));
+        return control.execute(sql, Positions.FLUSHED).getLast().singleLsn();
     }
 
     /**
@@ -76,8 +75,6 @@ public final class Marking {
                 .until(
                         () ->
                                 rule.acknowledgedBy(
-                                        control.execute(flushed).values().stream()
-                                                .map(row -> String.valueOf(row.getFirst()))
-                                                .toList()));
+                                        control.execute(flushed).firstColumn()));
     }
 }

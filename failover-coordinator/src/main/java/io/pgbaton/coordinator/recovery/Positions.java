@@ -61,9 +61,9 @@ public final class Positions {
 
     private static Marker marker(Rows rows, int row) {
         return new Marker(
-                new Epoch(Long.parseLong(String.valueOf(rows.get(row, "epoch")))),
-                String.valueOf(rows.get(row, "node")),
-                Lsn.parse(String.valueOf(rows.get(row, "lsn"))));
+                new Epoch(rows.bigint(row, "epoch")),
+                rows.text(row, "node"),
+                rows.lsn(row, "lsn"));
     }
 
     /** Returns all markers on the node, oldest first. */
@@ -78,13 +78,13 @@ public final class Positions {
 
     /** Returns the WAL flush position of a primary. */
     Lsn flushLsn() throws NodeException {
-        return Lsn.parse(String.valueOf(control.execute(FLUSHED).single()));
+        return control.execute(FLUSHED).singleLsn();
     }
 
     /** Returns the node's current timeline with its history. */
     TimelineHistory history() throws NodeException {
         Rows system = replication.query("IDENTIFY_SYSTEM", control.statementTimeout());
-        return history(Integer.parseInt(String.valueOf(system.get(0, "timeline"))));
+        return history(system.integer(0, "timeline"));
     }
 
     /** Returns the history of the given timeline. */
@@ -93,6 +93,6 @@ public final class Positions {
             return new TimelineHistory(1, List.of());
         }
         Rows file = replication.query("TIMELINE_HISTORY " + timeline, control.statementTimeout());
-        return TimelineHistory.parse(timeline, String.valueOf(file.get(0, "content")));
+        return TimelineHistory.parse(timeline, file.text(0, "content"));
     }
 }

@@ -29,7 +29,7 @@ record ReplayMode(boolean paused, boolean delayed) {
 
     static ReplayMode read(ControlSession control) throws NodeException {
         Rows row = control.execute(QUERY);
-        return new ReplayMode("t".equals(row.get(0, "paused")), "t".equals(row.get(0, "delays")));
+        return new ReplayMode(row.isTrue(0, "paused"), row.isTrue(0, "delays"));
     }
 
     boolean pausedOrDelayed() {

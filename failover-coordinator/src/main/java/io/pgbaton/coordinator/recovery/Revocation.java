@@ -313,7 +313,7 @@ public final class Revocation {
      * exited. Returns true when replay is paused and there is no walreceiver.
      */
     private boolean advanceHandshake(ControlSession control, Rows state) throws NodeException {
-        if (!"t".equals(state.get(0, "standby"))) {
+        if (!state.isTrue(0, "standby")) {
             throw new NodeException(
                     NodeException.Kind.SQL,
                     null,
@@ -321,7 +321,7 @@ public final class Revocation {
         }
         ReplayBlockers.terminate(control, state.get(0, "waits"));
         boolean receiver = !"0".equals(state.get(0, "receivers"));
-        switch (String.valueOf(state.get(0, "pause"))) {
+        switch (state.text(0, "pause")) {
             case "paused" -> {
                 if (!receiver) {
                     return true;
@@ -348,7 +348,7 @@ public final class Revocation {
      */
     private static Rows state(ControlSession control) throws NodeException {
         Rows state = control.execute(STATE);
-        if ("t".equals(state.get(0, "blocked"))) {
+        if (state.isTrue(0, "blocked")) {
             throw new NodeException(NodeException.Kind.REJECTED, null, Parameters.LOW_LIMIT_ADVICE);
         }
         return state;
@@ -404,12 +404,12 @@ public final class Revocation {
         return new Revoked(
                 node,
                 position,
-                Lsn.parse(String.valueOf(facts.get(0, "replayed"))),
+                facts.lsn(0, "replayed"),
                 restore,
-                String.valueOf(facts.get(0, "system")),
-                Integer.parseInt(String.valueOf(facts.get(0, "version"))),
-                "t".equals(facts.get(0, "delayed")),
-                Stream.of(String.valueOf(facts.get(0, "limits")).split(" ", -1))
+                facts.text(0, "system"),
+                facts.integer(0, "version"),
+                facts.isTrue(0, "delayed"),
+                Stream.of(facts.text(0, "limits").split(" ", -1))
                         .map(Integer::valueOf)
                         .toList());
     }

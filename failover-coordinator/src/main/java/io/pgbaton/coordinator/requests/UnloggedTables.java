@@ -97,9 +97,7 @@ record UnloggedTables(RecoveryContext context, String primary) {
                         .connect(context.spec().nodeOrThrow(primary).address(), login, TIMEOUT)) {
             new ProfileReader(TIMEOUT).begin(session);
             return Optional.of(
-                    session.query(sql, TIMEOUT).values().stream()
-                            .map(row -> String.valueOf(row.getFirst()))
-                            .toList());
+                    session.query(sql, TIMEOUT).firstColumn());
         } catch (NodeException e) {
             return Optional.empty();
         }

@@ -46,10 +46,10 @@ final class Notes {
     static List<SiteNote> read(Rows rows) {
         List<SiteNote> notes = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
-            Class<? extends SiteNote> kind = KINDS.get(String.valueOf(rows.get(row, "kind")));
+            Class<? extends SiteNote> kind = KINDS.get(rows.text(row, "kind"));
             try {
                 if (kind != null) {
-                    notes.add(Json.read(String.valueOf(rows.get(row, "note")), kind));
+                    notes.add(Json.read(rows.text(row, "note"), kind));
                 }
             } catch (IllegalArgumentException e) {
                 LOG.debugf("skipped an unreadable site note cause=%s", e.getMessage());

@@ -58,41 +58,33 @@ final class SiteNodeQuery {
         List<Rows> answers =
                 session.query(noted ? List.of(STATE, BATON, Notes.ALL) : List.of(STATE), patience);
         Rows state = answers.getFirst();
-        if (!noted && is(state, "noted")) {
+        if (!noted && state.isTrue(0, "noted")) {
             noted = true;
             return look();
         }
         String heartbeat = state.get(0, "heartbeat");
         return new SiteNodeState(
-                text(once, "system"),
-                text(once, "started"),
+                once.text(0, "system"),
+                once.text(0, "started"),
                 Objects.requireNonNullElse(once.get(0, "collations"), "none"),
                 Promise.parse(state.get(0, "promise")),
-                is(state, "standby"),
-                is(state, "read_only"),
-                is(state, "delayed"),
+                state.isTrue(0, "standby"),
+                state.isTrue(0, "read_only"),
+                state.isTrue(0, "delayed"),
                 state.get(0, "slot"),
-                Lsn.parse(text(state, "replayed")),
+                state.lsn(0, "replayed"),
                 heartbeat == null ? null : Instant.ofEpochMilli(Long.parseLong(heartbeat)),
                 state.get(0, "epoch") == null
                         ? Marker.NONE
                         : new Marker(
-                                epoch(state), text(state, "node"), Lsn.parse(text(state, "lsn"))),
+                                epoch(state), state.text(0, "node"), state.lsn(0, "lsn")),
                 !noted || answers.get(1).isEmpty()
                         ? null
-                        : new Baton(epoch(answers.get(1)), text(answers.get(1), "site")),
+                        : new Baton(epoch(answers.get(1)), answers.get(1).text(0, "site")),
                 noted ? Notes.read(answers.get(2)) : List.of());
     }
 
     private static Epoch epoch(Rows row) {
-        return new Epoch(Long.parseLong(text(row, "epoch")));
-    }
-
-    private static boolean is(Rows row, String column) {
-        return "t".equals(row.get(0, column));
-    }
-
-    private static String text(Rows row, String column) {
-        return String.valueOf(row.get(0, column));
+        return new Epoch(row.bigint(0, "epoch"));
     }
 }

@@ -210,7 +210,7 @@ final class StandbySiteMaintenance {
                     replication.query(
                             "TIMELINE_HISTORY " + topology.timeline(), NodePoller.PATIENCE);
             return TimelineHistory.parse(
-                            topology.timeline(), String.valueOf(file.get(0, "content")))
+                            topology.timeline(), file.text(0, "content"))
                     .switches()
                     .stream()
                     .filter(change -> change.at().compareTo(Lsn.parse(marked)) > 0)

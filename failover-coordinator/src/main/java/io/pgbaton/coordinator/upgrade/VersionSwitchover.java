@@ -324,10 +324,9 @@ public final class VersionSwitchover {
         StoredSpec left = declared.current().orElseThrow();
         int timeline =
                 Integer.parseInt(
-                        String.valueOf(
-                                next.execute(
+                        next.execute(
                                                 "select ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int")
-                                        .single()));
+                                        .singleText());
         String why =
                 "switched to PostgreSQL %d by %s"
                         .formatted(order.inactiveVersion(), order.requesterDescription());

@@ -43,7 +43,7 @@ public record PrimaryServer(
         ClusterSpec.Node declared = spec.nodeOrThrow(node);
         try (Session session = dialer.connect(declared.address(), login(spec), timeout)) {
             Rows rows = session.query(PLACES, timeout);
-            if ("t".equals(rows.get(0, "standby"))) {
+            if (rows.isTrue(0, "standby")) {
                 throw new BackupException(
                         node + " is now a standby; the backup must be repeated on the new primary");
             }
@@ -51,9 +51,9 @@ public record PrimaryServer(
                     node,
                     declared.host(),
                     declared.port(),
-                    String.valueOf(rows.get(0, "data")),
-                    String.valueOf(rows.get(0, "sockets")),
-                    String.valueOf(rows.get(0, "system")),
+                    rows.text(0, "data"),
+                    rows.text(0, "sockets"),
+                    rows.text(0, "system"),
                     spec.credentials().control());
         } catch (NodeException e) {
             throw new BackupException("cannot query the primary: " + e.getMessage(), e);

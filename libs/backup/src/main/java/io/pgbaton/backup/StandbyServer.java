@@ -65,8 +65,8 @@ public record StandbyServer(String node, String host, int port, String data, Str
             Map<String, Long> behind = new TreeMap<>();
             for (int i = 0; i < rows.size(); i++) {
                 behind.put(
-                        String.valueOf(rows.get(i, "node")),
-                        Long.parseLong(String.valueOf(rows.get(i, "behind"))));
+                        rows.text(i, "node"),
+                        rows.bigint(i, "behind"));
             }
             return behind;
         } catch (NodeException e) {
@@ -86,14 +86,14 @@ public record StandbyServer(String node, String host, int port, String data, Str
             Duration timeout) {
         try (Session session = dialer.connect(node.address(), PrimaryServer.login(spec), timeout)) {
             Rows rows = session.query(PLACES.formatted(topology.timeline()), timeout);
-            return "t".equals(rows.get(0, "follows"))
+            return rows.isTrue(0, "follows")
                     ? Optional.of(
                             new StandbyServer(
                                     node.name(),
                                     node.host(),
                                     node.port(),
-                                    String.valueOf(rows.get(0, "data")),
-                                    String.valueOf(rows.get(0, "sockets"))))
+                                    rows.text(0, "data"),
+                                    rows.text(0, "sockets")))
                     : Optional.empty();
         } catch (NodeException e) {
             return Optional.empty();

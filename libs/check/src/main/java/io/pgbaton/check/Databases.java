@@ -55,8 +55,8 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
                 Rows rows = answer.getValue().get();
                 unseen.remove(answer.getKey());
                 unlogged.put(
-                        answer.getKey(), Long.parseLong(String.valueOf(rows.get(0, "unlogged"))));
-                repmgr = "t".equals(rows.get(0, "repmgr")) ? answer.getKey() : repmgr;
+                        answer.getKey(), rows.bigint(0, "unlogged"));
+                repmgr = rows.isTrue(0, "repmgr") ? answer.getKey() : repmgr;
             }
         }
         unlogged.values().removeIf(tables -> tables == 0);

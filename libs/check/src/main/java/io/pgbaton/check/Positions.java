@@ -39,11 +39,10 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
                         sights.stream().filter(ServerSnapshot::standby).toList(),
                         session ->
                                 Long.valueOf(
-                                        String.valueOf(
-                                                session.query(
+                                        session.query(
                                                                 "select " + OWN,
                                                                 ReadOnlyQueries.PATIENCE)
-                                                        .single())));
+                                                        .singleText()));
         List<ServerSnapshot> upstreams =
                 sights.stream().filter(one -> one.senders().size() > 1).toList();
         return new Positions(held, fromEach(visits, upstreams, Positions::sent));
@@ -72,8 +71,8 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
         Map<Integer, Long> sent = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
             sent.put(
-                    Integer.valueOf(String.valueOf(rows.get(row, "pid"))),
-                    Long.valueOf(String.valueOf(rows.get(row, "sent"))));
+                    rows.integer(row, "pid"),
+                    rows.bigint(row, "sent"));
         }
         return sent;
     }

@@ -116,13 +116,13 @@ final class RepmgrReader {
         for (int row = 0; row < rows.size(); row++) {
             nodes.add(
                     new RepmgrManager.Registration(
-                            String.valueOf(rows.get(row, "name")),
-                            String.valueOf(rows.get(row, "type")),
-                            String.valueOf(rows.get(row, "upstream")),
-                            "t".equals(rows.get(row, "active")),
-                            Integer.parseInt(String.valueOf(rows.get(row, "priority"))),
-                            String.valueOf(rows.get(row, "location")),
-                            address(String.valueOf(rows.get(row, "conninfo")), sight)));
+                            rows.text(row, "name"),
+                            rows.text(row, "type"),
+                            rows.text(row, "upstream"),
+                            rows.isTrue(row, "active"),
+                            rows.integer(row, "priority"),
+                            rows.text(row, "location"),
+                            address(rows.text(row, "conninfo"), sight)));
         }
         return nodes;
     }
@@ -171,10 +171,10 @@ final class RepmgrReader {
         return ask(sight, DAEMON)
                 .map(
                         rows -> {
-                            if (!"t".equals(rows.get(0, "runs"))) {
+                            if (!rows.isTrue(0, "runs")) {
                                 return RepmgrManager.Daemon.STOPPED;
                             }
-                            return "t".equals(rows.get(0, "paused"))
+                            return rows.isTrue(0, "paused")
                                     ? RepmgrManager.Daemon.PAUSED
                                     : RepmgrManager.Daemon.RUNS;
                         });

@@ -124,8 +124,8 @@ final class ServerSnapshotReader {
     private ServerSnapshot read(NodeAddress address) throws NodeException {
         int major = readAndCheckMajorVersion();
         Rows about = ask(ABOUT);
-        String system = text(about, 0, "system");
-        ServerSnapshot.Receiver receiver = receiver(text(about, 0, "cluster"));
+        String system = about.textOrEmpty(0, "system");
+        ServerSnapshot.Receiver receiver = receiver(about.textOrEmpty(0, "cluster"));
         String streaming =
                 receiver != null
                         ? receiver.user()
@@ -139,27 +139,27 @@ final class ServerSnapshotReader {
         Rows visitors = ask(VISITORS);
         return new ServerSnapshot(
                 address,
-                system + " " + text(about, 0, "started"),
+                system + " " + about.textOrEmpty(0, "started"),
                 system,
                 major,
-                Integer.parseInt(text(about, 0, "port")),
-                text(about, 0, "cluster"),
-                Long.parseLong(text(about, 0, "position")),
+                Integer.parseInt(about.textOrEmpty(0, "port")),
+                about.textOrEmpty(0, "cluster"),
+                Long.parseLong(about.textOrEmpty(0, "position")),
                 new ServerSnapshot.Commits(
-                        SynchronousNames.parse(text(about, 0, "names")),
+                        SynchronousNames.parse(about.textOrEmpty(0, "names")),
                         about.get(0, "level"),
                         readOnly(about.get(0, "readonly"), filesRead, fitness)),
                 receiver,
                 new ServerSnapshot.Replay(
-                        is(about, 0, "paused"), Long.parseLong(text(about, 0, "backlog"))),
+                        about.isTrue(0, "paused"), Long.parseLong(about.textOrEmpty(0, "backlog"))),
                 senders(),
                 Set.copyOf(
                         each(
                                 visitors,
                                 row ->
                                         new ServerSnapshot.Visitor(
-                                                text(visitors, row, "name"),
-                                                text(visitors, row, "database")))),
+                                                visitors.textOrEmpty(row, "name"),
+                                                visitors.textOrEmpty(row, "database")))),
                 Set.copyOf(column(MARKS)),
                 column(DATABASES),
                 logicalSlots(),
@@ -184,10 +184,10 @@ final class ServerSnapshotReader {
     private LogicalSlots logicalSlots() throws NodeException {
         Rows rows = ask(LOGICAL);
         return new LogicalSlots(
-                Set.copyOf(each(rows, row -> text(rows, row, "name"))),
+                Set.copyOf(each(rows, row -> rows.textOrEmpty(row, "name"))),
                 IntStream.range(0, rows.size())
-                        .filter(row -> is(rows, row, "failover"))
-                        .mapToObj(row -> text(rows, row, "name"))
+                        .filter(row -> rows.isTrue(row, "failover"))
+                        .mapToObj(row -> rows.textOrEmpty(row, "name"))
                         .collect(Collectors.toSet()),
                 column(SLOT_SETTINGS_OFF),
                 ask("select coalesce(current_setting('synchronized_standby_slots', true), '') <> ''")
@@ -201,16 +201,16 @@ final class ServerSnapshotReader {
      */
     private int readAndCheckMajorVersion() throws NodeException {
         Rows rights = ask(RIGHTS);
-        int major = Integer.parseInt(text(rights, 0, "major"));
+        int major = Integer.parseInt(rights.textOrEmpty(0, "major"));
         if (major < OLDEST) {
             throw refusal(
                     "it runs PostgreSQL %d, but the check requires %d or later; upgrade it"
                             .formatted(major, OLDEST));
         }
-        if (!is(rights, 0, "may")) {
+        if (!rights.isTrue(0, "may")) {
             throw refusal(
                     "role %1$s may not read the server's settings and statistics; run as a superuser: grant pg_monitor to %1$s"
-                            .formatted(text(rights, 0, "role")));
+                            .formatted(rights.textOrEmpty(0, "role")));
         }
         return major;
     }
@@ -225,24 +225,24 @@ final class ServerSnapshotReader {
      */
     private ServerSnapshot.@Nullable Receiver receiver(String clusterName) throws NodeException {
         Rows rows = ask(RECEIVER);
-        if (rows.isEmpty() || text(rows, 0, "conninfo").isBlank()) {
+        if (rows.isEmpty() || rows.textOrEmpty(0, "conninfo").isBlank()) {
             return null;
         }
         Map<String, String> said;
         try {
-            said = Keywords.of(text(rows, 0, "conninfo"));
+            said = Keywords.of(rows.textOrEmpty(0, "conninfo"));
         } catch (IllegalArgumentException e) {
             said = Map.of();
         }
         String host = Objects.requireNonNullElse(rows.get(0, "host"), first(said, "host"));
         String port = Objects.requireNonNullElse(rows.get(0, "port"), first(said, "port"));
         return new ServerSnapshot.Receiver(
-                is(rows, 0, "streams"),
+                rows.isTrue(0, "streams"),
                 host,
                 port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT,
                 said.getOrDefault(
                         "application_name", clusterName.isEmpty() ? "walreceiver" : clusterName),
-                text(rows, 0, "slot"),
+                rows.textOrEmpty(0, "slot"),
                 said.getOrDefault("user", ""),
                 said.getOrDefault("sslmode", "prefer"));
     }
@@ -257,15 +257,15 @@ final class ServerSnapshotReader {
                 rows,
                 row ->
                         new ServerSnapshot.Sender(
-                                Integer.parseInt(text(rows, row, "pid")),
-                                text(rows, row, "name"),
+                                Integer.parseInt(rows.textOrEmpty(row, "pid")),
+                                rows.textOrEmpty(row, "name"),
                                 rows.get(row, "address"),
-                                text(rows, row, "role"),
-                                text(rows, row, "slot"),
-                                is(rows, row, "standby"),
-                                is(rows, row, "acknowledges"),
-                                Long.parseLong(text(rows, row, "behind")),
-                                Long.parseLong(text(rows, row, "flushed"))));
+                                rows.textOrEmpty(row, "role"),
+                                rows.textOrEmpty(row, "slot"),
+                                rows.isTrue(row, "standby"),
+                                rows.isTrue(row, "acknowledges"),
+                                Long.parseLong(rows.textOrEmpty(row, "behind")),
+                                Long.parseLong(rows.textOrEmpty(row, "flushed"))));
     }
 
     private Rows ask(String sql) throws NodeException {
@@ -274,18 +274,10 @@ final class ServerSnapshotReader {
 
     private List<String> column(String sql) throws NodeException {
         Rows rows = ask(sql);
-        return each(rows, row -> text(rows, row, rows.columns().getFirst()));
+        return each(rows, row -> rows.textOrEmpty(row, rows.columns().getFirst()));
     }
 
     private static <T> List<T> each(Rows rows, IntFunction<T> of) {
         return IntStream.range(0, rows.size()).mapToObj(of).toList();
-    }
-
-    private static String text(Rows rows, int row, String column) {
-        return Objects.requireNonNullElse(rows.get(row, column), "");
-    }
-
-    private static boolean is(Rows rows, int row, String column) {
-        return "t".equals(rows.get(row, column));
     }
 }

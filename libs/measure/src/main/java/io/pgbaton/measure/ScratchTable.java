@@ -45,7 +45,7 @@ record ScratchTable(String name) {
 
     /** Returns the system identifier of the session's server. Changes nothing. */
     static String readSystemIdentifier(Session session) throws NodeException {
-        return String.valueOf(session.query("select " + SYSTEM, TIMEOUT).single());
+        return session.query("select " + SYSTEM, TIMEOUT).singleText();
     }
 
     /**

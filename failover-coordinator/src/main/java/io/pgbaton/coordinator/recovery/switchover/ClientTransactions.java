@@ -54,15 +54,14 @@ public final class ClientTransactions {
 
     /** Returns the current time by the primary's clock. */
     public String now() throws NodeException {
-        return String.valueOf(query.run("select clock_timestamp()::text").single());
+        return query.run("select clock_timestamp()::text").singleText();
     }
 
     String ago(Duration span) throws NodeException {
-        return String.valueOf(
-                query.run(
+        return query.run(
                                 "select (clock_timestamp() - interval '%s ms')::text"
                                         .formatted(span.toMillis()))
-                        .single());
+                        .singleText();
     }
 
     /** Returns whether all transactions that had begun by the given time have ended. */

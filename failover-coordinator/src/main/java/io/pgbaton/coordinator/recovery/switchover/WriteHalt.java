@@ -80,10 +80,10 @@ public final class WriteHalt implements AutoCloseable {
                                         + clientSessionsSql()
                                         + " and xact_start <= clock_timestamp())");
         Rows now = first.getFirst();
-        if ("t".equals(now.get(0, "standby"))) {
+        if (now.isTrue(0, "standby")) {
             throw new SwitchoverAborted(primary + " is a standby");
         }
-        String begunBy = String.valueOf(now.get(0, "now"));
+        String begunBy = now.text(0, "now");
         ClientTransactions transactions = transactions();
         return first.getLast().isTrue()
                         || deadline.poll().until(() -> transactions.haveEnded(begunBy))
@@ -199,7 +199,7 @@ public final class WriteHalt implements AutoCloseable {
                 "select not exists (select"
                         + clientSessionsSql()
                         + " and backend_start <= "
-                        + Sql.literal(String.valueOf(ended.single()))
+                        + Sql.literal(ended.singleText())
                         + ")";
         if (!within(deadline, gone)) {
             throw new SwitchoverAborted(
@@ -256,7 +256,7 @@ public final class WriteHalt implements AutoCloseable {
                                 + sealed
                                 + "; commit",
                         Positions.FLUSHED);
-        return Lsn.parse(String.valueOf(written.getLast().single()));
+        return written.getLast().singleLsn();
     }
 
     /**

@@ -204,7 +204,7 @@ final class ApplicationPools {
 
     private static Name name(Rows rows, int row) {
         return new Name(
-                String.valueOf(rows.get(row, "database")), String.valueOf(rows.get(row, "user")));
+                rows.textOrEmpty(row, "database"), rows.textOrEmpty(row, "user"));
     }
 
     private static boolean isServed(Rows rows, int row) {

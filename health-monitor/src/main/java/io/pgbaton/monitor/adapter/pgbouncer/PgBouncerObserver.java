@@ -269,7 +269,7 @@ public final class PgBouncerObserver implements PoolObserver {
     private PoolObserved.@Nullable Logins waiting(Rows rows, Set<String> full) {
         for (int row = 0; row < rows.size(); row++) {
             long seconds = number(rows, row, "maxwait");
-            String database = String.valueOf(rows.get(row, "database"));
+            String database = rows.textOrEmpty(row, "database");
             if (databases.contains(database)
                     && !full.contains(database)
                     && seconds >= LONG_WAIT
@@ -332,9 +332,8 @@ public final class PgBouncerObserver implements PoolObserver {
 
     private static String endpoint(Rows rows, int row, String column) {
         String host = rows.get(row, column);
-        String port = String.valueOf(rows.get(row, "port"));
         return ServerAddress.endpoint(
-                host == null ? "a unix socket" : host, Integer.parseInt(port));
+                host == null ? "a unix socket" : host, rows.integer(row, "port"));
     }
 
     /**
@@ -371,8 +370,8 @@ public final class PgBouncerObserver implements PoolObserver {
         Map<String, String> settings = new HashMap<>();
         for (int row = 0; row < config.size(); row++) {
             settings.put(
-                    String.valueOf(config.get(row, "key")),
-                    String.valueOf(config.get(row, "value")));
+                    config.text(row, "key"),
+                    config.textOrEmpty(row, "value"));
         }
         return settings;
     }

@@ -44,7 +44,7 @@ final class NodeStateReader {
                 List.copyOf(pending),
                 optional(rows, "promised"),
                 logicalDecoding(json(rows, "decoding")),
-                new Readable(truth(rows, "can_promised"), truth(rows, "can_heartbeats")));
+                new Readable(rows.isTrue(0, "can_promised"), rows.isTrue(0, "can_heartbeats")));
     }
 
     /**
@@ -53,7 +53,7 @@ final class NodeStateReader {
      * @param now the current time by the monitor's clock, which also timestamps the heartbeats
      */
     static NodeState state(Rows rows, Slow slow, Instant now) {
-        boolean recovering = truth(rows, "recovering");
+        boolean recovering = rows.isTrue(0, "recovering");
         JsonNode receiver = json(rows, "receiver");
         Map<String, Instant> heartbeats = heartbeats(json(rows, "heartbeats"));
         return new NodeState(
@@ -62,7 +62,7 @@ final class NodeStateReader {
                 rows.get(0, "write_lsn"),
                 rows.get(0, "receive_lsn"),
                 rows.get(0, "replay_lsn"),
-                truth(rows, "replay_paused"),
+                rows.isTrue(0, "replay_paused"),
                 "on".equals(rows.get(0, "read_only")),
                 text(rows, "names", ""),
                 slow.promised(),
@@ -73,8 +73,8 @@ final class NodeStateReader {
                 senders(json(rows, "senders")),
                 heartbeats,
                 recovering ? lag(heartbeats, now) : null,
-                truth(rows, "delayed"),
-                truth(rows, "limit_too_low"),
+                rows.isTrue(0, "delayed"),
+                rows.isTrue(0, "limit_too_low"),
                 slow.logicalDecoding());
     }
 
@@ -150,10 +150,6 @@ final class NodeStateReader {
                 .max(Comparator.naturalOrder())
                 .map(newest -> Math.max(0, now.toEpochMilli() - newest.toEpochMilli()) / 1000.0)
                 .orElse(null);
-    }
-
-    private static boolean truth(Rows rows, String column) {
-        return "t".equals(rows.get(0, column));
     }
 
     private static String text(Rows rows, String column, String absent) {

@@ -49,7 +49,7 @@ final class ProbeConnection {
         Rows rows =
                 session.query(
                         prepared.prepare(session, ProbeQuery.PING, timeout, onProgress), timeout);
-        return "f".equals(rows.get(0, "recovering"))
+        return rows.isFalse(0, "recovering")
                         && Objects.equals(loaded, NodeStateReader.configurationLoadTime(rows))
                 ? new ProbeResult.Unchanged(
                         Duration.ofNanos(Math.max(0, clock.awakeNanos() - sent)))

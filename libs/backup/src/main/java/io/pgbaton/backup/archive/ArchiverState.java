@@ -48,7 +48,7 @@ public record ArchiverState(
                             ArchivingRequirements.archivingBlocker(
                                     session, spec, node, restart, timeout),
                             archiver.get(0, "refused"),
-                            String.valueOf(archiver.get(0, "command"))));
+                            archiver.text(0, "command")));
         } catch (NodeException e) {
             return Optional.empty();
         }

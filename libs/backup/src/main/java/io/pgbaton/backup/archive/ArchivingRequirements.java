@@ -101,7 +101,7 @@ public final class ArchivingRequirements {
     /** Returns the unmet archiving requirements in one node's settings. */
     private static List<String> unmetRequirements(Rows settings, String program) {
         List<String> needs = new ArrayList<>();
-        if (is(settings, "waits") || !"on".equals(settings.get(0, "mode"))) {
+        if (settings.isTrue(0, "waits") || !"on".equals(settings.get(0, "mode"))) {
             needs.add(archiveModeHint(settings, "", RESTART));
         }
         // While archive_mode is off, PostgreSQL does not show archive_command.
@@ -112,12 +112,12 @@ public final class ArchivingRequirements {
                             + " through pgbaton-archive, which prevents two nodes from archiving"
                             + " at the same time");
         }
-        if (is(settings, "keeps")) {
+        if (settings.isTrue(0, "keeps")) {
             needs.add(
                     "wal_keep_size is 0, so a new primary could not archive the WAL that a failed primary had not archived yet;"
                             + " set it to a few hundred MB");
         }
-        if (!is(settings, "granted")) {
+        if (!settings.isTrue(0, "granted")) {
             needs.add(
                     "the control role lacks the privileges needed for backups (docs/install/roles.md)");
         }
@@ -130,7 +130,7 @@ public final class ArchivingRequirements {
 
     /** Returns instructions for enabling {@code archive_mode}. */
     private static String archiveModeHint(Rows settings, String where, String restart) {
-        return (is(settings, "waits")
+        return (settings.isTrue(0, "waits")
                         ? "a change of archive_mode requires a restart" + where + ": "
                         : "archive_mode is not enabled" + where + "; set it, then: ")
                 + restart;
@@ -144,11 +144,7 @@ public final class ArchivingRequirements {
      * Returns whether {@code archive_command} runs the backup tool through {@code pgbaton-archive}.
      */
     private static boolean usesArchiveWrapper(Rows settings, String program) {
-        String command = String.valueOf(settings.get(0, "command"));
+        String command = settings.text(0, "command");
         return command.contains("pgbaton-archive") && command.contains(program);
-    }
-
-    private static boolean is(Rows settings, String column) {
-        return "t".equals(settings.get(0, column));
     }
 }

@@ -50,7 +50,7 @@ public final class FirstCheckpoint {
             if (done(state, timeline)) {
                 return;
             }
-            boolean granted = "t".equals(state.get(0, "granted"));
+            boolean granted = state.isTrue(0, "granted");
             progress.accept(
                     "waiting for the first checkpoint after the promotion of "
                             + node
@@ -73,7 +73,7 @@ public final class FirstCheckpoint {
     }
 
     private static boolean done(Rows state, int timeline) {
-        return Integer.parseInt(String.valueOf(state.get(0, "timeline"))) >= timeline;
+        return state.integer(0, "timeline") >= timeline;
     }
 
     /**

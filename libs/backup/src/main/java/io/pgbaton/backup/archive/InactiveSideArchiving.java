@@ -39,7 +39,7 @@ public final class InactiveSideArchiving {
                         spec.nodeOrThrow(primary).address(), PrimaryServer.login(spec), timeout)) {
             ArchivePermit permit = new ArchivePermit(session, timeout);
             int timeline =
-                    Integer.parseInt(String.valueOf(session.query(TIMELINE, timeout).single()));
+                    Integer.parseInt(session.query(TIMELINE, timeout).singleText());
             Epoch promised = permit.promise().epoch();
             if (permit.isWritten(ArchivePermit.of(promised, timeline))
                     && hasEpochSlot(session, promised, timeout)) {

@@ -52,7 +52,7 @@ public record PrimaryWalState(
             Rows archived = session.query(ARCHIVED, timeout);
             return new PrimaryWalState(
                     line(session, timeline, timeout),
-                    Long.parseLong(String.valueOf(archived.get(0, "size"))),
+                    archived.bigint(0, "size"),
                     archived.get(0, "sent"),
                     tablespaces(archived.get(0, "tablespaces")));
         } catch (NodeException e) {
@@ -81,6 +81,6 @@ public record PrimaryWalState(
             return new TimelineHistory(1, List.of());
         }
         Rows file = session.query("TIMELINE_HISTORY " + timeline, timeout);
-        return TimelineHistory.parse(timeline, String.valueOf(file.get(0, "content")));
+        return TimelineHistory.parse(timeline, file.text(0, "content"));
     }
 }

@@ -63,7 +63,7 @@ public final class ArchiverWait implements Restore.Archiver {
             long progressed = nanos.getAsLong();
             while (!Thread.currentThread().isInterrupted()) {
                 Rows state = session.query(STATE, timeout);
-                String count = String.valueOf(state.get(0, "archived_count"));
+                String count = state.text(0, "archived_count");
                 if (!count.equals(archived)) {
                     if (reached(state.get(0, "last_archived_wal"), file)
                             || arrived.getAsBoolean()) {

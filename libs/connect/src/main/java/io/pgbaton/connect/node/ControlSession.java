@@ -241,7 +241,7 @@ public final class ControlSession implements AutoCloseable {
         for (int row = 0; row < rows.size(); row++) {
             String setting = rows.get(row, "setting");
             if (setting != null) {
-                settings.put(String.valueOf(rows.get(row, "name")), setting);
+                settings.put(rows.text(row, "name"), setting);
             }
         }
         return settings;

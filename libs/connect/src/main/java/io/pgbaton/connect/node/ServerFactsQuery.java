@@ -1,5 +1,7 @@
 package io.pgbaton.connect.node;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.ServerFacts;
@@ -28,32 +30,34 @@ public final class ServerFactsQuery {
                             StartToken.SETTING,
                             Promise.SETTING);
 
+    private static final List<String> COLUMNS = List.of("started", "socket", "start_token", "system", "timeline", "waits", "promised");
+
     private ServerFactsQuery() {}
 
     /**
      * Runs the identification query in a session, and returns what the server reports about itself.
      */
     public static ServerFacts read(Session session, Duration timeout) throws NodeException {
-        Rows rows = session.query(SQL, timeout);
-        return parse(
-                rows.values().getFirst().stream().map(String::valueOf).toList(),
-                session.peerAddress());
+        return facts(session.query(SQL, timeout), session.peerAddress());
     }
 
     /**
-     * Parses the columns of the identification query's row.
+     * Parses the columns of the identification query's row, as psql prints them.
      *
      * @param peer the numeric address that the client connected to
      */
     public static ServerFacts parse(List<String> columns, String peer) {
-        String timeline = columns.get(4);
+        return facts(new Rows(COLUMNS, List.of(new ArrayList<@Nullable String>(columns))), peer);
+    }
+
+    private static ServerFacts facts(Rows row, String peer) {
+        String timeline = row.text(0, "timeline");
         return new ServerFacts(
-                new ServerInstance(
-                        Long.parseLong(columns.get(0)), columns.get(1), peer, columns.get(2)),
-                columns.get(3),
+                new ServerInstance(row.bigint(0, "started"), row.textOrEmpty(0, "socket"), peer, row.text(0, "start_token")),
+                row.text(0, "system"),
                 timeline.isEmpty(),
                 timeline.isEmpty() ? 0 : Integer.parseUnsignedInt(timeline, 16),
-                columns.get(5).equals("t"),
-                new Epoch(Long.parseLong(columns.get(6))));
+                row.isTrue(0, "waits"),
+                new Epoch(row.bigint(0, "promised")));
     }
 }

@@ -1,5 +1,7 @@
 package io.pgbaton.operations.adoption;
 
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -65,7 +67,7 @@ public final class NodeFactsReader {
             throws NodeException {
         List<Grants.Grant> grants = Grants.of(spec.credentials());
         Rows facts = session.query(query(grants), timeout);
-        boolean files = is(facts, "files");
+        boolean files = facts.isTrue(0, "files");
         Promise promised =
                 files
                         ? Promise.parse(
@@ -74,18 +76,18 @@ public final class NodeFactsReader {
                         : Promise.NONE;
         return new NodeFacts(
                 node.name(),
-                is(facts, "standby"),
-                String.valueOf(facts.get(0, "system")),
-                Integer.parseInt(String.valueOf(facts.get(0, "version"))),
-                Integer.parseInt(String.valueOf(facts.get(0, "timeline"))),
-                is(facts, "readonly"),
+                facts.isTrue(0, "standby"),
+                facts.text(0, "system"),
+                facts.integer(0, "version"),
+                facts.integer(0, "timeline"),
+                facts.isTrue(0, "readonly"),
                 promised,
                 facts.get(0, "upstream"),
                 facts.get(0, "address"),
-                Set.copyOf(List.of(String.valueOf(facts.get(0, "followers")).split(","))),
-                is(facts, "schema"),
+                Pattern.compile(",").splitAsStream(facts.textOrEmpty(0, "followers")).filter(address -> !address.isEmpty()).collect(Collectors.toUnmodifiableSet()),
+                facts.isTrue(0, "schema"),
                 lacking(grants, facts),
-                is(facts, "rewindable"));
+                facts.isTrue(0, "rewindable"));
     }
 
     private static String query(List<Grants.Grant> grants) {
@@ -98,12 +100,8 @@ public final class NodeFactsReader {
 
     private static List<String> lacking(List<Grants.Grant> grants, Rows facts) {
         return IntStream.range(0, grants.size())
-                .filter(i -> !is(facts, "grant" + i))
+                .filter(i -> !facts.isTrue(0, "grant" + i))
                 .mapToObj(i -> grants.get(i).statement())
                 .toList();
-    }
-
-    private static boolean is(Rows facts, String column) {
-        return "t".equals(facts.get(0, column));
     }
 }

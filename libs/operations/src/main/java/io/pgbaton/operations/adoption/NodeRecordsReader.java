@@ -40,7 +40,7 @@ final class NodeRecordsReader {
         Login login = Login.readOnly(control, ControlSession.DATABASE);
         try (Session session = dialer.connect(node.address(), login, timeout)) {
             Rows rows = session.query(RECORDS, timeout);
-            String names = String.valueOf(rows.get(0, "names"));
+            String names = rows.text(0, "names");
             return new NodeRecords(facts, newest(rows), new StandbyNames(names).standbys());
         }
     }
@@ -51,7 +51,7 @@ final class NodeRecordsReader {
                 ? Marker.NONE
                 : new Marker(
                         new Epoch(Long.parseLong(epoch)),
-                        String.valueOf(rows.get(0, "node")),
-                        Lsn.parse(String.valueOf(rows.get(0, "lsn"))));
+                        rows.text(0, "node"),
+                        rows.lsn(0, "lsn"));
     }
 }

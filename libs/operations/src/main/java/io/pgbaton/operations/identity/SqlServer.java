@@ -63,11 +63,11 @@ final class SqlServer implements Server {
         Rows row = session.query(REPLICATION, timeout);
         String timeline = row.get(0, "timeline");
         return new Replication(
-                Lsn.parse(String.valueOf(row.get(0, "position"))),
+                row.lsn(0, "position"),
                 timeline == null
                         ? null
                         : new Replication.Receiver(
-                                Integer.parseInt(timeline), String.valueOf(row.get(0, "slot"))),
+                                Integer.parseInt(timeline), row.text(0, "slot")),
                 names(row.get(0, "slots")),
                 names(row.get(0, "senders")));
     }

@@ -40,7 +40,7 @@ public record AsynchronousSubscription(String name, String database, boolean ena
                                 new AsynchronousSubscription(
                                         printable(rows, row, "name"),
                                         printable(rows, row, "database"),
-                                        "t".equals(rows.get(row, "enabled"))))
+                                        rows.isTrue(row, "enabled")))
                 .toList();
     }
 

@@ -40,11 +40,11 @@ final class CatalogQueries {
 
         /** Returns a column's value, or an empty string for SQL NULL. */
         String text(String column) {
-            return Objects.requireNonNullElse(nullable(column), "");
+            return rows.textOrEmpty(index, column);
         }
 
         boolean is(String column) {
-            return "t".equals(nullable(column));
+            return rows.isTrue(index, column);
         }
 
         /** Splits a column's value into its lines. */

@@ -136,17 +136,17 @@ public final class FitnessReader {
         InetAddress source = sourceAddress(about.get(0, "address"));
         return new NodeFitness(
                 source,
-                is(about, "standby"),
+                about.isTrue(0, "standby"),
                 grants,
-                is(about, "rewindable"),
+                about.isTrue(0, "rewindable"),
                 settings,
                 hba,
-                is(about, "standby")
+                about.isTrue(0, "standby")
                         ? List.of()
                         : nonNullValues(
                                 session.query(WEAK.formatted(Sql.literals(silent)), patience),
                                 "who"),
-                is(about, "standby") ? List.of() : AsynchronousSubscription.read(session, patience),
+                about.isTrue(0, "standby") ? List.of() : AsynchronousSubscription.read(session, patience),
                 logins,
                 new WalRetentionReader(patience).read(session),
                 new HeadroomReader(patience).read(session),
@@ -187,8 +187,8 @@ public final class FitnessReader {
             logins.add(
                     new NodeFitness.Login(
                             rows.get(row, "who"),
-                            "t".equals(rows.get(row, "may")),
-                            Integer.parseInt(String.valueOf(rows.get(row, "most"))),
+                            rows.isTrue(row, "may"),
+                            rows.integer(row, "most"),
                             until == null ? null : Instant.ofEpochSecond(Long.parseLong(until))));
         }
         return logins;
@@ -204,9 +204,5 @@ public final class FitnessReader {
             }
         }
         return all;
-    }
-
-    private static boolean is(Rows rows, String column) {
-        return "t".equals(rows.get(0, column));
     }
 }

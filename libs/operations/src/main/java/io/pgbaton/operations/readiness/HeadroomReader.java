@@ -37,9 +37,9 @@ public final class HeadroomReader {
         Rows rows = session.query(LEFT, patience);
         String ids = rows.get(0, "ids");
         return new Headroom(
-                Long.parseLong(String.valueOf(rows.get(0, "connections"))),
-                Long.parseLong(String.valueOf(rows.get(0, "senders"))),
+                rows.bigint(0, "connections"),
+                rows.bigint(0, "senders"),
                 ids == null ? Headroom.PLENTY.ids() : Long.parseLong(ids),
-                String.valueOf(rows.get(0, "database")));
+                rows.text(0, "database"));
     }
 }

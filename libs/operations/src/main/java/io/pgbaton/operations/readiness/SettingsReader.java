@@ -109,19 +109,19 @@ public final class SettingsReader {
         SortedMap<String, ServerSettings.Setting> settings = new TreeMap<>();
         for (int row = 0; row < rows.size(); row++) {
             settings.put(
-                    String.valueOf(rows.get(row, "name")),
+                    rows.text(row, "name"),
                     new ServerSettings.Setting(
-                            String.valueOf(rows.get(row, "now")),
-                            String.valueOf(rows.get(row, "next")),
-                            String.valueOf(rows.get(row, "source")),
-                            "t".equals(rows.get(row, "waits"))));
+                            rows.text(row, "now"),
+                            rows.text(row, "next"),
+                            rows.text(row, "source"),
+                            rows.isTrue(row, "waits")));
         }
         Rows wrong = session.query(from + FLAWS, patience);
         List<String> flaws = new ArrayList<>();
         for (int row = 0; row < wrong.size(); row++) {
-            flaws.add(String.valueOf(wrong.get(row, "flaw")));
+            flaws.add(wrong.text(row, "flaw"));
         }
-        boolean reloads = wrong.isEmpty() || "t".equals(wrong.get(0, "reloads"));
+        boolean reloads = wrong.isEmpty() || wrong.isTrue(0, "reloads");
         return new ServerSettings(settings, flaws, reloads);
     }
 }

@@ -55,16 +55,16 @@ public final class WalRetentionReader {
         for (int row = 0; row < rows.size(); row++) {
             slots.add(
                     new WalRetention.Slot(
-                            String.valueOf(rows.get(row, "slot_name")),
-                            "t".equals(rows.get(row, "active")),
-                            Long.parseLong(String.valueOf(rows.get(row, "kept"))),
+                            rows.text(row, "slot_name"),
+                            rows.isTrue(row, "active"),
+                            rows.bigint(row, "kept"),
                             instant(rows.get(row, "idle")),
-                            String.valueOf(rows.get(row, "status")),
+                            rows.text(row, "status"),
                             rows.get(row, "invalidation")));
         }
         long size =
                 session.query(MAY_LOOK, patience).isTrue()
-                        ? Long.parseLong(String.valueOf(session.query(SIZE, patience).single()))
+                        ? Long.parseLong(session.query(SIZE, patience).singleText())
                         : -1;
         return new WalRetention(size, slots, instant(session.query(ARCHIVER, patience).single()));
     }

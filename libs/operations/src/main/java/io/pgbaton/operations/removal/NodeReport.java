@@ -60,13 +60,13 @@ record NodeReport(
             Rows row = session.query(QUERY, TIMEOUT);
             return new NodeReport(
                     node.name(),
-                    "t".equals(row.get(0, "standby")),
-                    "t".equals(row.get(0, "readonly")),
+                    row.isTrue(0, "standby"),
+                    row.isTrue(0, "readonly"),
                     row.get(0, "slot"),
                     Promise.parse(row.get(0, "promised")),
                     row.get(0, "archive"),
                     row.get(0, "marker"),
-                    "t".equals(row.get(0, "granted")));
+                    row.isTrue(0, "granted"));
         }
     }
 

@@ -84,9 +84,7 @@ public record InactiveSideStatus(
             if (against.isEmpty()) {
                 following.add(order.first());
             }
-            follower.ask(ControlSession.DATABASE, STANDBYS)
-                    .values()
-                    .forEach(row -> following.add(String.valueOf(row.getFirst())));
+            following.addAll(follower.ask(ControlSession.DATABASE, STANDBYS).firstColumn());
             missing(other, order.first(), following, against);
         } catch (NodeException e) {
             against.add(unanswered(order.first(), e));
@@ -120,8 +118,8 @@ public record InactiveSideStatus(
         for (String database : databases) {
             Rows rows =
                     primary.ask(database, "select tables, equal from pgbaton_upgrade.compared()");
-            tables += Long.parseLong(String.valueOf(rows.get(0, "tables")));
-            equal += Long.parseLong(String.valueOf(rows.get(0, "equal")));
+            tables += rows.bigint(0, "tables");
+            equal += rows.bigint(0, "equal");
         }
         return new Compared(tables, equal);
     }

@@ -62,7 +62,7 @@ final class RepeatedPrechecks {
         for (Sought sought : all) {
             boolean once = sought.obstacle().hasQueryFor(Scope.CLUSTER);
             for (String database : once ? List.of(ControlSession.DATABASE) : databases) {
-                SchemaChanges.column(side.ask(database, sought.obstacle().query())).stream()
+                side.ask(database, sought.obstacle().query()).firstColumn().stream()
                         .map(
                                 name ->
                                         SchemaChanges.qualifyWithDatabase(

@@ -87,9 +87,9 @@ public final class RowComparison {
             forgetReshaped(serving, database);
             forgetReshaped(follower, database);
             String strangers = "select name from pgbaton_upgrade.strangers()";
-            List<String> written = SchemaChanges.column(follower.ask(database, strangers));
+            List<String> written = follower.ask(database, strangers).firstColumn();
             List<String> doubtful =
-                    SchemaChanges.column(follower.ask(database, strangers + " where doubtful"));
+                    follower.ask(database, strangers + " where doubtful").firstColumn();
             serving.ask(database, "select pgbaton_upgrade.doubt(%s)".formatted(texts(doubtful)));
             if (again) {
                 serving.ask(database, "select pgbaton_upgrade.again()");
@@ -119,10 +119,10 @@ public final class RowComparison {
 
     private void forgetReshaped(SideDatabases side, String database) throws NodeException {
         Rows rows = side.ask(database, RESHAPED);
-        List<String> tables = SchemaChanges.column(rows);
+        List<String> tables = rows.firstColumn();
         if (!tables.isEmpty()) {
             List<String> shapes =
-                    rows.values().stream().map(row -> String.valueOf(row.getLast())).toList();
+                    IntStream.range(0, rows.size()).mapToObj(row -> rows.text(row, "shape")).toList();
             serving.ask(database, "select pgbaton_upgrade.forget(%s)".formatted(texts(tables)));
             side.ask(
                     database,
@@ -215,7 +215,7 @@ public final class RowComparison {
             SchemaChanges.Question serving, SchemaChanges.Question follower, String database)
             throws NodeException {
         List<Doubt> doubts = new ArrayList<>(unverifiedTables(serving, database));
-        SchemaChanges.column(follower.ask(database, RESHAPED))
+        follower.ask(database, RESHAPED).firstColumn()
                 .forEach(table -> doubts.add(new Doubt(table, false, null)));
         return doubts;
     }
@@ -230,8 +230,8 @@ public final class RowComparison {
     private static Doubt doubt(Rows rows, int row) {
         String millis = rows.get(row, "millis");
         return new Doubt(
-                String.valueOf(rows.get(row, "name")),
-                "t".equals(rows.get(row, "other")),
+                rows.text(row, "name"),
+                rows.isTrue(row, "other"),
                 millis == null ? null : Integer.valueOf(millis));
     }
 
@@ -330,8 +330,8 @@ public final class RowComparison {
                 .mapToObj(
                         row ->
                                 new Piece(
-                                        String.valueOf(rows.get(row, "relation")),
-                                        String.valueOf(rows.get(row, "number")),
+                                        rows.text(row, "relation"),
+                                        rows.text(row, "number"),
                                         rows.get(row, "sum")))
                 .toList();
     }

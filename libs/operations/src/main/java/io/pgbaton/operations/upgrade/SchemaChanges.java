@@ -105,8 +105,9 @@ record SchemaChanges(
     /** Maps the first column of each row to its last column, with an empty string for null. */
     static Map<String, String> byName(Rows rows) {
         Map<String, String> sums = new TreeMap<>();
-        for (List<@Nullable String> row : rows.values()) {
-            sums.put(String.valueOf(row.getFirst()), Objects.requireNonNullElse(row.getLast(), ""));
+        List<String> names = rows.firstColumn();
+        for (int row = 0; row < rows.size(); row++) {
+sums.put(names.get(row), rows.textOrEmpty(row, rows.columns().getLast()));
         }
         return sums;
     }
@@ -153,29 +154,22 @@ record SchemaChanges(
         }
         Set<String> letIn =
                 new TreeSet<>(
-                        column(
-                                side.ask(
+                        side.ask(
                                         ControlSession.DATABASE,
-                                        "select who from pgbaton_upgrade.let_in()")));
-        String clients = side.ask(ControlSession.DATABASE, "show max_connections").single();
+                                        "select who from pgbaton_upgrade.let_in()").firstColumn());
+        String clients = side.ask(ControlSession.DATABASE, "show max_connections").singleText();
         return new SchemaChanges(
-                sums, leftOut, written, letIn, Integer.parseInt(String.valueOf(clients)));
+                sums, leftOut, written, letIn, Integer.parseInt(clients));
     }
 
     private static List<String> names(Question side, String database, String function)
             throws NodeException {
-        return column(
-                        side.ask(
+        return side.ask(
                                 database,
-                                "select name from pgbaton_upgrade.%s()".formatted(function)))
+                                "select name from pgbaton_upgrade.%s()".formatted(function)).firstColumn()
                 .stream()
                 .map(name -> qualifyWithDatabase(database, name))
                 .toList();
-    }
-
-    /** Returns the values of the first column. */
-    static List<String> column(Rows rows) {
-        return rows.values().stream().map(row -> String.valueOf(row.getFirst())).toList();
     }
 
     /**

@@ -87,9 +87,9 @@ public final class SideDatabases implements AutoCloseable {
             Session first = side.connect(dialer, spec, node, ControlSession.DATABASE);
             first.query(TERMINATE_OTHER_SESSIONS, timeout);
             Rows databases = first.query(DATABASES, timeout);
-            for (List<String> row : databases.values()) {
-                String database = String.valueOf(row.getFirst());
-                side.oids.put(database, String.valueOf(row.getLast()));
+            for (int row = 0; row < databases.size(); row++) {
+String database = databases.text(row, "datname");
+side.oids.put(database, databases.text(row, "oid"));
                 if (database.equals(ControlSession.DATABASE)) {
                     continue;
                 }
@@ -140,7 +140,7 @@ public final class SideDatabases implements AutoCloseable {
 
     /** Returns the server's {@code archive_command}. */
     public String archiveCommand() throws NodeException {
-        return String.valueOf(ask(ControlSession.DATABASE, "show archive_command").single());
+        return ask(ControlSession.DATABASE, "show archive_command").singleText();
     }
 
     /** Returns the names of the databases that take part in the upgrade. */

@@ -1,5 +1,6 @@
 package io.pgbaton.operations.upgrade;
 
+import java.util.Objects;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -37,9 +38,9 @@ public final class SideMaintenance {
                     database,
                     "select pgbaton_upgrade.set_sequences(%s, %s, %s)"
                             .formatted(
-                                    Sql.literal(String.valueOf(found.get(0, "names"))),
-                                    Sql.literal(String.valueOf(found.get(0, "positions"))),
-                                    Sql.literal(String.valueOf(found.get(0, "used")))));
+                                    Sql.literal(found.text(0, "names")),
+                                    Sql.literal(found.text(0, "positions")),
+                                    Sql.literal(found.text(0, "used"))));
         }
     }
 
@@ -52,13 +53,13 @@ public final class SideMaintenance {
             Rows there = from.ask(database, "select versions from pgbaton_upgrade.collations()");
             String indexes =
                     "select name from pgbaton_upgrade.indexes_sorted_otherwise("
-                            + Sql.literal(String.valueOf(there.single()))
+                            + Sql.literal(Objects.requireNonNullElse(there.single(), "null"))
                             + ")";
-            for (List<String> index : side.ask(database, indexes).values()) {
+            for (String index : side.ask(database, indexes).firstColumn()) {
                 side.session(database)
                         .query(
                                 "select pgbaton_upgrade.reindex("
-                                        + Sql.literal(String.valueOf(index.getFirst()))
+                                        + Sql.literal(index)
                                         + ")",
                                 LONG);
             }

@@ -73,7 +73,7 @@ public final class SideReplication {
                             "select lsn from pg_create_logical_replication_slot("
                                     + Sql.literal(slot(name, database))
                                     + ", 'pgoutput')");
-            last = last.max(Lsn.parse(String.valueOf(slot.single())));
+            last = last.max(slot.singleLsn());
         }
         return last;
     }
@@ -127,9 +127,7 @@ public final class SideReplication {
      * Returns the LSN from which the named publication's slots retain changes in every database.
      */
     public Lsn retainedSince(String name) throws NodeException {
-        return Lsn.parse(
-                String.valueOf(
-                        side.ask(ControlSession.DATABASE, slotsQuery(name, "max")).single()));
+        return side.ask(ControlSession.DATABASE, slotsQuery(name, "max")).singleLsn();
     }
 
     /** Returns whether the named publication has a slot in every database. */
@@ -161,7 +159,7 @@ public final class SideReplication {
                         UpgradePrecheck.FEW_WORKERS,
                         UpgradePrecheck.FEW_SLOTS,
                         UpgradePrecheck.FEW_SENDERS)) {
-            lacks.addAll(SchemaChanges.column(side.ask(ControlSession.DATABASE, few.query())));
+            lacks.addAll(side.ask(ControlSession.DATABASE, few.query()).firstColumn());
         }
         if (!lacks.isEmpty()) {
             throw new NodeException(

@@ -75,18 +75,18 @@ public record SideSlots(List<Slot> slots, String held) {
                 ask(dialer, serving, order.publisher(), ControlSession.DATABASE, query, timeout);
         return new SideSlots(
                 IntStream.range(0, rows.values().size()).mapToObj(row -> slot(rows, row)).toList(),
-                rows.values().isEmpty() ? "nothing" : String.valueOf(rows.get(0, "held")));
+                rows.isEmpty() ? "nothing" : Objects.requireNonNullElse(rows.get(0, "held"), "nothing"));
     }
 
     private static Slot slot(Rows rows, int row) {
         return new Slot(
-                String.valueOf(rows.get(row, "database")),
-                Long.parseLong(String.valueOf(rows.get(row, "behind"))),
-                "t".equals(rows.get(row, "lost"))
+                rows.text(row, "database"),
+                rows.bigint(row, "behind"),
+                rows.isTrue(row, "lost")
                         ? SlotInvalidation.cause(rows.get(row, "invalidation"))
                         : null,
-                "t".equals(rows.get(row, "active")),
-                Lsn.parse(String.valueOf(rows.get(row, "confirmed"))));
+                rows.isTrue(row, "active"),
+                rows.lsn(row, "confirmed"));
     }
 
     static Rows ask(
@@ -185,7 +185,7 @@ public record SideSlots(List<Slot> slots, String held) {
             return false;
         }
         return until == null
-                ? !"t".equals(rows.get(row, "runs"))
+                ? !rows.isTrue(row, "runs")
                 : slots.stream()
                         .filter(slot -> slot.database().equals(rows.get(row, "database")))
                         .anyMatch(slot -> slot.confirmed().compareTo(Lsn.parse(until)) < 0);

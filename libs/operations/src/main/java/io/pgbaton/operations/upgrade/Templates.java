@@ -128,7 +128,7 @@ final class Templates {
     }
 
     private static List<String> names(Question side, String query) throws NodeException {
-        return SchemaChanges.column(side.ask(ControlSession.DATABASE, query));
+        return side.ask(ControlSession.DATABASE, query).firstColumn();
     }
 
     /**

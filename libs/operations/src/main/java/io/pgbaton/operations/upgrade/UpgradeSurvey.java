@@ -57,20 +57,18 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         String system;
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
             version =
-                    String.valueOf(
-                            session.query("select current_setting('server_version')", timeout)
-                                    .single());
+                    session.query("select current_setting('server_version')", timeout)
+                                    .singleText();
             system =
-                    String.valueOf(
-                            session.query(
+                    session.query(
                                             "select system_identifier::text from pg_control_system()",
                                             timeout)
-                                    .single());
-            databases = names(session.query(DATABASES, timeout));
-            templates = names(session.query(Templates.DATABASES, timeout));
+                                    .singleText();
+            databases = session.query(DATABASES, timeout).firstColumn();
+            templates = session.query(Templates.DATABASES, timeout).firstColumn();
             for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
                 if (obstacle.hasQueryFor(Scope.CLUSTER)) {
-                    List<String> names = names(session.query(obstacle.query(), timeout));
+                    List<String> names = session.query(obstacle.query(), timeout).firstColumn();
                     if (!names.isEmpty()) {
                         findings.add(UpgradeFinding.of(obstacle, null, names));
                     }
@@ -116,8 +114,8 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
             return UpgradeGrants.script(
                     spec.credentials().control().user(),
-                    names(session.query(DATABASES, timeout)),
-                    names(session.query(Templates.DATABASES, timeout)));
+                    session.query(DATABASES, timeout).firstColumn(),
+                    session.query(Templates.DATABASES, timeout).firstColumn());
         }
     }
 
@@ -126,7 +124,7 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         List<UpgradeFinding> findings = new ArrayList<>();
         for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
             if (obstacle.hasQueryFor(Scope.DATABASE)) {
-                List<String> names = names(session.query(obstacle.query(), timeout));
+                List<String> names = session.query(obstacle.query(), timeout).firstColumn();
                 if (!names.isEmpty()) {
                     findings.add(UpgradeFinding.of(obstacle, database, names));
                 }
@@ -144,9 +142,5 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
             throws NodeException {
         Login login = Login.readOnly(spec.credentials().control(), database);
         return dialer.connect(primary.address(), login, timeout);
-    }
-
-    private static List<String> names(Rows rows) {
-        return rows.values().stream().map(row -> String.valueOf(row.getFirst())).toList();
     }
 }

@@ -53,14 +53,14 @@ final class ConsoleAnswers {
     static Map<String, DatabaseState> databases(Rows rows) {
         Map<String, DatabaseState> databases = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
-            String name = value(rows, i, "name");
+            String name = rows.textOrEmpty(i, "name");
             databases.put(
                     name,
                     new DatabaseState(
                             name,
-                            value(rows, i, "host"),
-                            number(value(rows, i, "port")),
-                            value(rows, i, "paused").equals("1")));
+                            rows.textOrEmpty(i, "host"),
+                            number(rows.textOrEmpty(i, "port")),
+                            rows.textOrEmpty(i, "paused").equals("1")));
         }
         return databases;
     }
@@ -79,13 +79,13 @@ final class ConsoleAnswers {
                 .mapToObj(
                         row ->
                                 new PoolUse(
-                                        value(rows, row, "database"),
-                                        number(value(rows, row, "cl_waiting")),
-                                        number(value(rows, row, "sv_active")),
-                                        number(value(rows, row, "sv_idle"))
-                                                + number(value(rows, row, "sv_used"))
-                                                + number(value(rows, row, "sv_tested")),
-                                        number(value(rows, row, "sv_login"))))
+                                        rows.textOrEmpty(row, "database"),
+                                        number(rows.textOrEmpty(row, "cl_waiting")),
+                                        number(rows.textOrEmpty(row, "sv_active")),
+                                        number(rows.textOrEmpty(row, "sv_idle"))
+                                                + number(rows.textOrEmpty(row, "sv_used"))
+                                                + number(rows.textOrEmpty(row, "sv_tested")),
+                                        number(rows.textOrEmpty(row, "sv_login"))))
                 .toList();
     }
 
@@ -94,11 +94,11 @@ final class ConsoleAnswers {
         for (int i = 0; i < rows.size(); i++) {
             servers.add(
                     new ServerConnection(
-                            value(rows, i, "database"),
-                            canonical(value(rows, i, "addr")),
-                            number(value(rows, i, "port")),
-                            value(rows, i, "close_needed").equals("1"),
-                            value(rows, i, "link")));
+                            rows.textOrEmpty(i, "database"),
+                            canonical(rows.textOrEmpty(i, "addr")),
+                            number(rows.textOrEmpty(i, "port")),
+                            rows.textOrEmpty(i, "close_needed").equals("1"),
+                            rows.textOrEmpty(i, "link")));
         }
         return servers;
     }
@@ -120,14 +120,14 @@ final class ConsoleAnswers {
         Map<String, DatabaseState> found = databases(databases);
         Set<List<String>> sessionPools =
                 IntStream.range(0, pools.size())
-                        .filter(row -> value(pools, row, "pool_mode").equals("session"))
+                        .filter(row -> pools.textOrEmpty(row, "pool_mode").equals("session"))
                         .mapToObj(row -> poolKey(pools, row))
                         .collect(Collectors.toSet());
         return names.stream()
                         .map(found::get)
                         .allMatch(database -> database != null && database.paused())
                 && IntStream.range(0, servers.size())
-                        .filter(row -> names.contains(value(servers, row, "database")))
+                        .filter(row -> names.contains(servers.textOrEmpty(row, "database")))
                         .allMatch(
                                 row ->
                                         isReplication(servers, row)
@@ -136,12 +136,12 @@ final class ConsoleAnswers {
 
     /** Returns the key of a row's pool, which consists of its database and user. */
     private static List<String> poolKey(Rows rows, int row) {
-        return List.of(value(rows, row, "database"), value(rows, row, "user"));
+        return List.of(rows.textOrEmpty(row, "database"), rows.textOrEmpty(row, "user"));
     }
 
     private static boolean isReplication(Rows servers, int row) {
         return servers.columns().contains("replication")
-                && !value(servers, row, "replication").equals("none");
+                && !servers.textOrEmpty(row, "replication").equals("none");
     }
 
     /**
@@ -152,7 +152,7 @@ final class ConsoleAnswers {
         Map<String, String> ids = new HashMap<>();
         if (rows.columns().contains("id")) {
             for (int i = 0; i < rows.size(); i++) {
-                ids.put(value(rows, i, "ptr"), value(rows, i, "id"));
+                ids.put(rows.textOrEmpty(i, "ptr"), rows.textOrEmpty(i, "id"));
             }
         }
         return ids;
@@ -179,11 +179,6 @@ final class ConsoleAnswers {
 
     private static String text(NodeException answer) {
         return String.valueOf(answer.getMessage());
-    }
-
-    private static String value(Rows rows, int row, String column) {
-        @Nullable String value = rows.get(row, column);
-        return value == null ? "" : value;
     }
 
     /**

@@ -253,7 +253,7 @@ public final class PgBouncerConsole implements Console {
         requireAdminRights(fresh);
         fresh.onClosed(onLost);
         session = fresh;
-        String version = String.valueOf(fresh.query("SHOW VERSION", STATEMENT).single());
+        String version = fresh.query("SHOW VERSION", STATEMENT).singleText();
         if (!versionTold) {
             versionTold = true;
             LOG.infof("connected to the PgBouncer console console=%s version=%s", address, version);

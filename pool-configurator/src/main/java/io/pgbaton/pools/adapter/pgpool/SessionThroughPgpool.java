@@ -116,7 +116,7 @@ public final class SessionThroughPgpool {
     }
 
     private static ReachedNode reached(Rows rows) {
-        boolean recovering = "t".equals(rows.get(0, "recovering"));
+        boolean recovering = rows.isTrue(0, "recovering");
         String timeline = rows.get(0, "timeline");
         Set<String> streaming = new HashSet<>();
         for (int row = 0; row < rows.size(); row++) {
@@ -129,7 +129,7 @@ public final class SessionThroughPgpool {
                 recovering,
                 timeline == null ? 0 : Integer.parseInt(timeline, 16),
                 streaming,
-                "t".equals(rows.get(0, "identified")));
+                rows.isTrue(0, "identified"));
     }
 
     private void tellVersion(Session session) throws NodeException {
@@ -137,7 +137,7 @@ public final class SessionThroughPgpool {
             return;
         }
         versionTold = true;
-        String version = String.valueOf(session.query("SHOW pool_version", STATEMENT).single());
+        String version = session.query("SHOW pool_version", STATEMENT).singleText();
         LOG.infof("connected to pgpool pool=%s version=%s", address, version);
         PgpoolVersion.advice(version)
                 .ifPresent(advice -> LOG.warnf("%s pool=%s version=%s", advice, address, version));
