@@ -1,7 +1,6 @@
 package io.pgbaton.pools.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.pools.domain.PoolTransitions.Stimulus;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -74,26 +73,9 @@ public sealed interface PoolState {
     record Outlasted(Epoch served, PauseReason.Suspected suspicion) implements PoolState {}
 
     /**
-     * Returns the state that follows from the current declaration, or this state if no transition
-     * applies.
-     *
-     * @param bound how long clients may be paused while the primary is only suspected
-     */
-    default PoolState next(PoolDeclaration declaration, Instant now, Duration bound) {
-        return PoolTransitions.apply(
-                this, PoolTransitions.stimulus(this, declaration, now), declaration, now, bound);
-    }
-
-    /**
      * Returns the state that follows once the pool's routing and include file have been verified.
      */
     default PoolState afterVerification() {
         return this instanceof Turning turning ? new Serving(turning.epoch) : this;
-    }
-
-    /** Returns whether this state has a transition for the given stimulus. */
-    default boolean hasTransitionFor(Stimulus stimulus) {
-        return PoolTransitions.TABLE.stream()
-                .anyMatch(t -> t.from() == getClass() && t.on() == stimulus);
     }
 }

@@ -65,6 +65,21 @@ public final class PoolTransitions {
 
     private PoolTransitions() {}
 
+    /**
+     * Returns the state that follows from the current declaration, or the same state if no
+     * transition applies.
+     *
+     * @param bound how long clients may be paused while the primary is only suspected
+     */
+    public static PoolState next(PoolState state, PoolDeclaration declaration, Instant now, Duration bound) {
+        return apply(state, stimulus(state, declaration, now), declaration, now, bound);
+    }
+
+    /** Returns whether a state has a transition for the given stimulus. */
+    private static boolean hasTransition(PoolState state, Stimulus stimulus) {
+        return TABLE.stream().anyMatch(t -> t.from() == state.getClass() && t.on() == stimulus);
+    }
+
     /** Returns the stimulus that a declaration represents for the given state. */
     public static Stimulus stimulus(PoolState state, PoolDeclaration declaration, Instant now) {
         Target target = declaration.target();
@@ -106,7 +121,7 @@ public final class PoolTransitions {
         return state.queues() || state instanceof Outlasted ? Stimulus.CLEARED : Stimulus.NOTHING;
     }
 
-    static PoolState apply(
+    private static PoolState apply(
             PoolState state,
             Stimulus stimulus,
             PoolDeclaration declaration,
@@ -114,7 +129,7 @@ public final class PoolTransitions {
             Duration bound) {
         Target target = declaration.target();
         PauseReason reason = declaration.pauseReason();
-        if (target == null || !state.hasTransitionFor(stimulus)) {
+        if (target == null || !hasTransition(state, stimulus)) {
             return state;
         }
         return switch (stimulus) {

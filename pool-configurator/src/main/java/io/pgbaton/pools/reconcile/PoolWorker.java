@@ -1,5 +1,6 @@
 package io.pgbaton.pools.reconcile;
 
+import io.pgbaton.pools.domain.PoolTransitions;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.time.MainLoops;
@@ -212,7 +213,7 @@ public final class PoolWorker implements AutoCloseable {
         }
         Instant began = ports.clock().instant();
         PoolState before = state;
-        PoolState after = before.next(now, began, bound);
+        PoolState after = PoolTransitions.next(before, now, began, bound);
         state = after;
         boolean newPause = after.queues() && !before.queues();
         try {

@@ -55,7 +55,7 @@ class PoolTransitionsTest {
                     };
             PoolDeclaration declaration = declaration(epoch, reason);
             Stimulus stimulus = PoolTransitions.stimulus(state, declaration, now);
-            PoolState next = state.next(declaration, now, BOUND);
+            PoolState next = PoolTransitions.next(state, declaration, now, BOUND);
             if (!next.equals(state)) {
                 visited.add(new Transition(state.getClass(), stimulus, next.getClass()));
             }
@@ -76,11 +76,11 @@ class PoolTransitionsTest {
         // Given
         PoolDeclaration suspected =
                 declaration(1, new PauseReason.Suspected(7, new Epoch(1), START));
-        PoolState paused = new Serving(new Epoch(1)).next(suspected, START, BOUND);
+        PoolState paused = PoolTransitions.next(new Serving(new Epoch(1)), suspected, START, BOUND);
         // When
-        PoolState early = paused.next(suspected, START.plusMillis(1_999), BOUND);
-        PoolState late = paused.next(suspected, START.plusMillis(2_000), BOUND);
-        PoolState later = late.next(suspected, START.plusSeconds(60), BOUND);
+        PoolState early = PoolTransitions.next(paused, suspected, START.plusMillis(1_999), BOUND);
+        PoolState late = PoolTransitions.next(paused, suspected, START.plusMillis(2_000), BOUND);
+        PoolState later = PoolTransitions.next(late, suspected, START.plusSeconds(60), BOUND);
         // Then
         assertThat(early).isInstanceOf(Paused.class);
         assertThat(late).isInstanceOf(Outlasted.class);
@@ -94,7 +94,7 @@ class PoolTransitionsTest {
         PoolState outlasted = new Outlasted(new Epoch(1), first);
         // When
         PoolState next =
-                outlasted.next(
+                PoolTransitions.next(outlasted, 
                         declaration(1, new PauseReason.Suspected(8, new Epoch(1), START)),
                         START,
                         BOUND);
@@ -107,9 +107,9 @@ class PoolTransitionsTest {
         // Given
         PoolDeclaration recovering =
                 declaration(1, new PauseReason.Recovering(new Epoch(2), false));
-        PoolState paused = new Serving(new Epoch(1)).next(recovering, START, BOUND);
+        PoolState paused = PoolTransitions.next(new Serving(new Epoch(1)), recovering, START, BOUND);
         // When
-        PoolState later = paused.next(recovering, START.plusSeconds(3600), BOUND);
+        PoolState later = PoolTransitions.next(paused, recovering, START.plusSeconds(3600), BOUND);
         // Then
         assertThat(later).matches(PoolState::queues);
     }
@@ -119,9 +119,9 @@ class PoolTransitionsTest {
         // Given
         PoolDeclaration old =
                 declaration(1, new PauseReason.Suspected(7, new Epoch(1), START.minusSeconds(10)));
-        PoolState paused = new Waiting().next(old, START, BOUND);
+        PoolState paused = PoolTransitions.next(new Waiting(), old, START, BOUND);
         // When
-        PoolState next = paused.next(old, START.plusMillis(1), BOUND);
+        PoolState next = PoolTransitions.next(paused, old, START.plusMillis(1), BOUND);
         // Then
         assertThat(next).isInstanceOf(Outlasted.class);
     }
@@ -132,12 +132,12 @@ class PoolTransitionsTest {
         Instant now = START;
         PoolState turning = new Turning(new Epoch(2), now);
         PoolState paused =
-                turning.next(
+                PoolTransitions.next(turning, 
                         declaration(2, new PauseReason.Recovering(new Epoch(3), false)),
                         now,
                         BOUND);
         // When
-        PoolState next = paused.next(declaration(2, null), now, BOUND);
+        PoolState next = PoolTransitions.next(paused, declaration(2, null), now, BOUND);
         // Then
         assertThat(next).isInstanceOf(Turning.class);
     }
@@ -147,7 +147,7 @@ class PoolTransitionsTest {
         // Given
         PoolState serving = new Serving(new Epoch(5));
         // When
-        PoolState next = serving.next(declaration(4, null), START, BOUND);
+        PoolState next = PoolTransitions.next(serving, declaration(4, null), START, BOUND);
         // Then
         assertThat(next).isEqualTo(serving);
     }

@@ -8,7 +8,6 @@ import io.pgbaton.backup.PrimaryServer;
 import io.pgbaton.backup.StandbyBackupException;
 import io.pgbaton.backup.StandbyServer;
 import io.pgbaton.backup.TakenBackup;
-import io.pgbaton.backup.archive.Repository;
 import io.pgbaton.cluster.spec.Backup;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +76,7 @@ public interface BackupTool {
      *
      * @param standby the standby whose files are copied, or null to copy the primary's
      * @param incremental whether to store only the changes since the newest backup, which must be
-     *     {@linkplain Repository#hasBase usable as a base}
+     *     usable as a base
      * @throws DamagedPages if the tool finds damaged pages and therefore keeps no backup
      * @throws StandbyBackupException if the backup cannot start on the standby
      */
