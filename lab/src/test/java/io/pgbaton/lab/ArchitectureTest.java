@@ -190,6 +190,13 @@ class ArchitectureTest {
                                                     .matches(
                                                             "java\\..*\\.(sleep|parkNanos|parkUntil)\\(.*")));
 
+    @ArchTest
+    static final ArchRule shouldStartProgramsInOnePlace =
+            onlyIn("io.pgbaton.connect.process..")
+                    .should()
+                    .dependOnClassesThat()
+                    .haveFullyQualifiedName("java.lang.ProcessBuilder");
+
     /** All HTTP requests use one client, which puts limits on responses. */
     @ArchTest
     static final ArchRule shouldAskByHttpThroughOneClient =

@@ -1,5 +1,8 @@
 package io.pgbaton.cli.check;
 
+import java.util.List;
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cli.CommandException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,7 +49,7 @@ final class PasswordPrompt {
     private static boolean stty(String setting) {
         try {
             Process stty =
-                    new ProcessBuilder("stty", setting).redirectInput(TERMINAL.toFile()).start();
+                    new Subprocess(List.of("stty", setting)).inputFrom(Redirect.from(TERMINAL.toFile())).start();
             return stty.onExit().join().exitValue() == 0;
         } catch (IOException _) {
             return false;

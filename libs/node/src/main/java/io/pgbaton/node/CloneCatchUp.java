@@ -1,5 +1,7 @@
 package io.pgbaton.node;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import java.io.IOException;
@@ -90,7 +92,7 @@ record CloneCatchUp(
 
     /** Starts receiving at the beginning of the segment in which the slot is. */
     private Process startReceiver(Path incoming) throws IOException {
-        return new ProcessBuilder(
+        return new Subprocess(List.of(
                         "sh",
                         "-c",
                         UNTIL_END_OF_INPUT,
@@ -100,10 +102,7 @@ record CloneCatchUp(
                         "--slot=" + slot,
                         "--dbname=" + PostgresTools.connection(spec, source),
                         "--status-interval=1",
-                        "--no-loop")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                        "--no-loop")).outputTo(Redirect.INHERIT).startWithOpenInput();
     }
 
     private static void stop(Process receiver) throws IOException {

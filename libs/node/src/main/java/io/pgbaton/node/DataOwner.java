@@ -1,5 +1,7 @@
 package io.pgbaton.node;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,10 +51,9 @@ record DataOwner(int user, int group) {
                                     "--"));
             String own = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.UTF_8);
             words.addAll(List.of(own.split("\0")));
-            ProcessBuilder again = new ProcessBuilder(words).inheritIO();
             // libpq searches HOME for certificates, and fails if it cannot read that directory.
-            again.environment().remove("HOME");
-            return OptionalInt.of(again.start().waitFor());
+Process again = new Subprocess(words).withoutVariables("HOME"::equals).inputFrom(Redirect.INHERIT).outputTo(Redirect.INHERIT).errorsTo(Redirect.INHERIT).start();
+return OptionalInt.of(Subprocess.await(again));
         } catch (IOException e) {
             throw new PreparationException(
                     "cannot switch to the user that owns the data directory: "
@@ -60,9 +61,7 @@ record DataOwner(int user, int group) {
                             + "; run the command as that user",
                     e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new PreparationException(
-                    "interrupted; run the command again before starting PostgreSQL", e);
+            throw PostgresTools.interrupted(e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.pgbaton.node;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
@@ -226,7 +228,7 @@ final class PostgresTools {
     }
 
     private boolean runBaseBackup(List<String> words) {
-        Process process = start(words, ProcessBuilder.Redirect.PIPE);
+        Process process = start(words, Redirect.PIPE);
         Thread reader = Thread.ofVirtual().name("base-backup").start(() -> forwardOutput(process));
         try {
             boolean good = ended(process);
@@ -264,12 +266,8 @@ final class PostgresTools {
      */
     boolean runWithProgress(
             List<String> words, Map<String, String> environment, Consumer<String> reader) {
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-        builder.environment().putAll(environment);
-        builder.environment().put("LC_ALL", "C");
-        try {
-            Process process = builder.start();
-            process.getOutputStream().close();
+try {
+Process process = new Subprocess(words).withVariables(environment).inCLocale().start();
             try (BufferedReader lines = process.inputReader()) {
                 lines.lines().forEach(reader.andThen(this::forward));
             }
@@ -291,17 +289,13 @@ final class PostgresTools {
         if (first.isEmpty()) {
             return Optional.empty();
         }
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        program("pg_waldump"),
+        List<String> words = List.of(program("pg_waldump"),
                         "--path=" + wal.path(),
                         "--start=" + from,
                         first.get(),
                         wal.last(first.get()));
-        builder.environment().put("LC_ALL", "C");
-        try {
-            Process process = builder.start();
-            process.getOutputStream().close();
+try {
+Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.PIPE).start();
             try (BufferedReader lines = process.inputReader();
                     BufferedReader errors = process.errorReader()) {
                 Rejoin.Lost lost = DivergedWal.count(timeline, from, lines.lines());
@@ -385,27 +379,21 @@ final class PostgresTools {
 
     /** Runs a program with this process's standard output, and returns whether it succeeded. */
     static boolean run(List<String> words) {
-        return run(words, ProcessBuilder.Redirect.INHERIT);
+        return run(words, Redirect.INHERIT);
     }
 
     /** Runs a program and discards its output, for commands that are retried repeatedly. */
     private static boolean runQuietly(List<String> words) {
-        return run(words, ProcessBuilder.Redirect.DISCARD);
+        return run(words, Redirect.DISCARD);
     }
 
-    private static boolean run(List<String> words, ProcessBuilder.Redirect output) {
+    private static boolean run(List<String> words, Redirect output) {
         return ended(start(words, output));
     }
 
-    private static Process start(List<String> words, ProcessBuilder.Redirect output) {
+    private static Process start(List<String> words, Redirect output) {
         try {
-            Process process =
-                    new ProcessBuilder(words)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output)
-                            .start();
-            process.getOutputStream().close();
-            return process;
+            return new Subprocess(words).outputTo(output).start();
         } catch (IOException e) {
             throw cannotRun(words, e);
         }
@@ -413,9 +401,8 @@ final class PostgresTools {
 
     private static boolean ended(Process process) {
         try {
-            return process.waitFor() == 0;
+            return Subprocess.await(process) == 0;
         } catch (InterruptedException e) {
-            process.destroy();
             throw interrupted(e);
         }
     }
@@ -430,19 +417,15 @@ final class PostgresTools {
      * is one.
      */
     private static Optional<String> runForOutput(List<String> words, @Nullable Duration limit) {
-        ProcessBuilder builder =
-                new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("LC_ALL", "C");
-        try {
-            Process process = builder.start();
-            process.getOutputStream().close();
+try {
+Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.DISCARD).start();
             if (limit != null) {
                 CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
                         .execute(process.toHandle()::destroyForcibly);
             }
             String said =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? Optional.of(said) : Optional.empty();
+            return Subprocess.await(process) == 0 ? Optional.of(said) : Optional.empty();
         } catch (IOException e) {
             throw cannotRun(words, e);
         } catch (InterruptedException e) {
@@ -450,7 +433,7 @@ final class PostgresTools {
         }
     }
 
-    private static PreparationException cannotRun(List<String> words, IOException e) {
+    static PreparationException cannotRun(List<String> words, IOException e) {
         String program = words.getFirst();
         return new PreparationException(
                 "cannot run "
@@ -461,7 +444,7 @@ final class PostgresTools {
                 e);
     }
 
-    private static PreparationException interrupted(InterruptedException e) {
+    static PreparationException interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();
         return new PreparationException(
                 "interrupted; run the command again before starting PostgreSQL", e);

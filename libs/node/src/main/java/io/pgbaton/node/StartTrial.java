@@ -1,5 +1,7 @@
 package io.pgbaton.node;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,27 +34,17 @@ record StartTrial(String postgres) {
                         "log_destination=stderr",
                         "-c",
                         "lc_messages=C");
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                Stream.of(command, options, plainLog)
-                                        .flatMap(List::stream)
-                                        .toList())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        try {
-            Process process = builder.start();
-            process.getOutputStream().close();
+        List<String> words = Stream.of(command, options, plainLog).flatMap(List::stream).toList();
+try {
+Process process = new Subprocess(words).outputTo(Redirect.DISCARD).errorsTo(Redirect.PIPE).start();
             String errors =
                     new String(process.getErrorStream().readAllBytes(), StandardCharsets.US_ASCII);
-            int status = process.waitFor();
+            int status = Subprocess.await(process);
             return status == 0 ? Optional.empty() : Optional.of(firstError(errors, status));
         } catch (IOException e) {
-            throw new PreparationException(
-                    "cannot run %s: %s; specify its directory with --bin"
-                            .formatted(postgres, e.getMessage()),
-                    e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new PreparationException("interrupted", e);
+            throw PostgresTools.cannotRun(words, e);
+} catch (InterruptedException e) {
+throw PostgresTools.interrupted(e);
         }
     }
 

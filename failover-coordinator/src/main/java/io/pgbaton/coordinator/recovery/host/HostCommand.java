@@ -1,5 +1,7 @@
 package io.pgbaton.coordinator.recovery.host;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.coordinator.recovery.Deadline;
 import java.io.IOException;
@@ -80,15 +82,14 @@ public final class HostCommand {
             return new Result(End.NOT_STARTED, objection.get());
         }
         try {
-            Process started = new ProcessBuilder(words).redirectErrorStream(true).start();
+            Process started = new Subprocess(words).start();
             process = started;
             LastOutputLine said = LastOutputLine.of(started.getInputStream());
-            started.getOutputStream().close();
             if (withdrawn) {
-                kill(started);
+                Subprocess.kill(started);
             }
             if (!awaitExit(started, progressing)) {
-                kill(started);
+                Subprocess.kill(started);
                 return new Result(End.TIMED_OUT, "timed out after " + timeout.toSeconds() + " s");
             }
             if (withdrawn) {
@@ -129,12 +130,7 @@ public final class HostCommand {
         withdrawn = true;
         Process running = process;
         if (running != null) {
-            kill(running);
+            Subprocess.kill(running);
         }
-    }
-
-    private static void kill(Process process) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
     }
 }

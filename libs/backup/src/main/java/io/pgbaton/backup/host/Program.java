@@ -1,5 +1,7 @@
 package io.pgbaton.backup.host;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.backup.BackupException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +23,8 @@ import java.util.concurrent.TimeoutException;
  */
 public final class Program {
 
-    private static final Duration GOOD_ORDER = Duration.ofSeconds(5);
+    /** The time that a terminated program has to clean up. */
+    public static final Duration TERMINATION_GRACE = Duration.ofSeconds(5);
     private static final long LOOK_MILLIS = 200;
 
     /** The maximum size in bytes of the output that is kept in memory. */
@@ -119,7 +122,7 @@ public final class Program {
                 return ended.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (idleness.nanos() > limit.time().toNanos()) {
-                    terminate(process);
+                    Subprocess.terminate(process, TERMINATION_GRACE);
                     throw new BackupException(
                             "%s %s for %d minutes and was terminated; check whether the repository and this host's disks are responding"
                                     .formatted(
@@ -136,7 +139,7 @@ public final class Program {
                                         Objects.requireNonNullElse(e.getCause(), e).getMessage()),
                         e);
             } catch (InterruptedException e) {
-                terminate(process);
+                Subprocess.terminate(process, TERMINATION_GRACE);
                 Thread.currentThread().interrupt();
                 throw new BackupException(
                         name + " was terminated because the operation was interrupted", e);
@@ -145,13 +148,8 @@ public final class Program {
     }
 
     private static Process start(List<String> words, Map<String, String> environment) {
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-        cleanEnvironment(builder);
-        builder.environment().putAll(environment);
         try {
-            Process process = builder.start();
-            process.getOutputStream().close();
-            return process;
+return withCleanEnvironment(words).withVariables(environment).start();
         } catch (IOException e) {
             throw new BackupException(
                     "cannot run " + words.getFirst() + " on this host; install it", e);
@@ -159,14 +157,11 @@ public final class Program {
     }
 
     /**
-     * Removes the inherited {@code PG*} environment variables, which are meant for other programs,
-     * and sets the C locale.
+     * Returns a program in the C locale, without the inherited {@code PG*} environment variables,
+     * which are meant for other programs.
      */
-    public static void cleanEnvironment(ProcessBuilder builder) {
-        builder.environment()
-                .keySet()
-                .removeIf(name -> name.toUpperCase(Locale.ROOT).startsWith("PG"));
-        builder.environment().put("LC_ALL", "C");
+    public static Subprocess withCleanEnvironment(List<String> words) {
+        return new Subprocess(words).withoutVariables(name -> name.toUpperCase(Locale.ROOT).startsWith("PG")).inCLocale();
     }
 
     private static void read(
@@ -174,7 +169,7 @@ public final class Program {
         try {
             output.complete(reader.read(process.getInputStream()));
         } catch (IOException | RuntimeException e) {
-            terminate(process);
+            Subprocess.terminate(process, TERMINATION_GRACE);
             output.completeExceptionally(e);
         }
     }
@@ -185,23 +180,5 @@ public final class Program {
             throw new IOException("it is longer than " + (MOST >> 20) + " MB");
         }
         return new String(said, StandardCharsets.UTF_8);
-    }
-
-    /**
-     * Terminates a process and all its descendants. Sends SIGTERM first, so that the process can
-     * clean up.
-     */
-    public static void terminate(Process process) {
-        List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
-        process.destroy();
-        try {
-            if (!process.waitFor(GOOD_ORDER.toMillis(), TimeUnit.MILLISECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-        }
-        all.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -1,5 +1,7 @@
 package io.pgbaton.backup.restore;
 
+import java.lang.ProcessBuilder.Redirect;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.host.Program;
@@ -76,12 +78,9 @@ public final class CopyServer implements AutoCloseable {
         words.addAll(
                 CopyOwner.commandLine(List.of(programs.path("postgres"), "-D", data.toString())));
         File log = data.resolve(CopyLog.NAME).toFile();
-        ProcessBuilder builder =
-                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log);
-        Program.cleanEnvironment(builder);
-        builder.environment().put("RUN_COPY", script());
+Subprocess server = Program.withCleanEnvironment(words).withVariables(Map.of("RUN_COPY", script())).outputTo(Redirect.to(log));
         try {
-            return new CopyServer(data, programs, builder.start());
+            return new CopyServer(data, programs, server.startWithOpenInput());
         } catch (IOException e) {
             throw new BackupException(
                     "cannot start PostgreSQL on the restored copy in "
@@ -211,10 +210,10 @@ public final class CopyServer implements AutoCloseable {
         }
         try {
             if (!process.waitFor(GOOD_ORDER_SECONDS, TimeUnit.SECONDS)) {
-                Program.terminate(process);
+                Subprocess.terminate(process, Program.TERMINATION_GRACE);
             }
         } catch (InterruptedException e) {
-            Program.terminate(process);
+            Subprocess.terminate(process, Program.TERMINATION_GRACE);
             Thread.currentThread().interrupt();
         }
     }

@@ -1,0 +1,5 @@
+/** Runs external programs. */
+@NullMarked
+package io.pgbaton.connect.process;
+
+import org.jspecify.annotations.NullMarked;
