@@ -1,7 +1,6 @@
 package io.pgbaton.coordinator;
 
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
@@ -14,19 +13,20 @@ import org.eclipse.microprofile.health.Readiness;
 @ApplicationScoped
 public class CoordinatorHealth implements HealthCheck {
 
-    private final Coordinator coordinator;
+    private final Elections elections;
+    private final ClusterRegistry clusters;
 
-    @Inject
-    CoordinatorHealth(Coordinator coordinator) {
-        this.coordinator = coordinator;
+    CoordinatorHealth(Elections elections, ClusterRegistry clusters) {
+        this.elections = elections;
+        this.clusters = clusters;
     }
 
     @Override
     public HealthCheckResponse call() {
         return HealthCheckResponse.named("store")
-                .status(coordinator.ready())
-                .withData("etcd answers", coordinator.isEtcdReachable())
-                .withData("decides", String.join(",", coordinator.decidedClusters()))
+                .status(elections.feed().loaded())
+                .withData("etcd answers", elections.feed().fresh())
+                .withData("decides", String.join(",", clusters.decidedClusters()))
                 .build();
     }
 }

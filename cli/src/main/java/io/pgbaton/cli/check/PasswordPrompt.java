@@ -1,17 +1,17 @@
 package io.pgbaton.cli.check;
 
-import java.util.List;
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cli.CommandException;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -49,7 +49,9 @@ final class PasswordPrompt {
     private static boolean stty(String setting) {
         try {
             Process stty =
-                    new Subprocess(List.of("stty", setting)).inputFrom(Redirect.from(TERMINAL.toFile())).start();
+                    new Subprocess(List.of("stty", setting))
+                            .inputFrom(Redirect.from(TERMINAL.toFile()))
+                            .start();
             return stty.onExit().join().exitValue() == 0;
         } catch (IOException _) {
             return false;

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.context;
 
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.retry.Backoff;
 import io.pgbaton.coordinator.domain.Timers;
 import java.time.Duration;
@@ -60,7 +61,7 @@ public final class BackgroundTasks implements AutoCloseable {
                             } catch (RuntimeException e) {
                                 LOG.debugf(
                                         "maintenance task failed task=%s cause=%s",
-                                        what, e.getMessage());
+                                        what, Failures.reason(e, LOG));
                             } finally {
                                 since.postpone(what, pause.get());
                             }

@@ -22,6 +22,7 @@ import io.pgbaton.coordinator.recovery.host.CommandRestart;
 import io.pgbaton.coordinator.recovery.host.ConsumerTerminatingRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.events.ProbeOutcome;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Clock;
@@ -54,9 +55,10 @@ public record DeciderContext(
         Clock clock,
         Consumer<String> leaderAway,
         @Nullable NodePods pods,
-        RoutineLogins routineLogins) {
+        RoutineLogins routineLogins,
+        PermittedPrograms programs) {
 
-    /** Creates a context without a cache, for nodes that are not Kubernetes pods. */
+    /** Creates a context without a cache that may run any program, for nodes that are not pods. */
     public DeciderContext(
             String cluster,
             Store store,
@@ -83,7 +85,8 @@ public record DeciderContext(
                 clock,
                 leaderAway,
                 null,
-                new RoutineLogins(System::nanoTime));
+                new RoutineLogins(System::nanoTime),
+                PermittedPrograms.ALL);
     }
 
     /** Returns this context with another dialer. */
@@ -102,7 +105,8 @@ public record DeciderContext(
                 clock,
                 leaderAway,
                 pods,
-                routineLogins);
+                routineLogins,
+                programs);
     }
 
     public Optional<ClusterView> view() {
@@ -114,7 +118,7 @@ public record DeciderContext(
             ClusterSpec spec, StepGuard guard, NodeDialer warm, AlertBoard alerts) {
         EventSink routed = new AlertRouter(alerts, events, clock);
         return new RecoveryContext(
-                spec, warm, guard, timing, routed, clock, restartOf(spec), this::route);
+                spec, warm, guard, timing, routed, clock, restartOf(spec), this::route, programs);
     }
 
     /** Returns the plan for running transactions, within the limits of the cluster's pools. */
@@ -131,7 +135,7 @@ public record DeciderContext(
     public NodeRestart restartOf(ClusterSpec spec) {
         NodeRestart restart =
                 pods == null || spec.restart() != null
-                        ? new CommandRestart(spec.restart(), this::activityOf)
+                        ? new CommandRestart(spec.restart(), this::activityOf, programs)
                         : pods;
         return new ConsumerTerminatingRestart(
                 restart, dialer, spec.credentials().control(), timing.step());

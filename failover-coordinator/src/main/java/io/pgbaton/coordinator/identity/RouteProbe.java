@@ -1,6 +1,5 @@
 package io.pgbaton.coordinator.identity;
 
-import java.util.Objects;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Conninfo;
 import io.pgbaton.connect.node.ControlSession;
@@ -10,6 +9,7 @@ import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,9 @@ record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String tar
                                 Sql.literal(spec.credentials().replication().user()),
                                 Sql.literal(conninfo));
         try {
-            Matcher answer = ANSWER.matcher(Objects.requireNonNullElse(session.query(sql, TIMEOUT).single(), ""));
+            Matcher answer =
+                    ANSWER.matcher(
+                            Objects.requireNonNullElse(session.query(sql, TIMEOUT).single(), ""));
             return answer.matches()
                     ? new RouteChoice.Answer(Long.parseLong(answer.group(1)), answer.group(2))
                     : null;

@@ -180,8 +180,7 @@ final class NextStartReader {
     private static Map<String, String> byName(Rows rows, String column) {
         Map<String, String> values = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
-            values.put(
-                    rows.text(row, "name"), rows.textOrEmpty(row, column));
+            values.put(rows.text(row, "name"), rows.textOrEmpty(row, column));
         }
         return values;
     }

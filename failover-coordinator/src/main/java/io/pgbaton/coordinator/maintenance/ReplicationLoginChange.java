@@ -51,7 +51,8 @@ final class ReplicationLoginChange {
 
     private static String readConninfo(NodeAccess access, String node) throws NodeException {
         try (Session session = access.openUnlocked(node)) {
-            return session.query("show primary_conninfo", access.timing().step()).singleText()
+            return session.query("show primary_conninfo", access.timing().step())
+                    .singleText()
                     .stripTrailing();
         }
     }

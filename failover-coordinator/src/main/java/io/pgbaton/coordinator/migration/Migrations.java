@@ -43,7 +43,7 @@ public final class Migrations implements AutoCloseable {
     private final JournalStore book;
     private final Function<ClusterSpec, RecoveryContext> contexts;
     private final BackgroundTasks tasks = new BackgroundTasks();
-    private final PatroniAgents agents = new PatroniAgents(tasks);
+    private final PatroniAgents agents;
     private final MigrationAlert alert = new MigrationAlert(System::nanoTime);
     private final Timers timers = new Timers(System::nanoTime);
     private final Queue<MigrationPreflight.Result> checked = new ConcurrentLinkedQueue<>();
@@ -57,6 +57,7 @@ public final class Migrations implements AutoCloseable {
             JournalStore book,
             Function<ClusterSpec, RecoveryContext> contexts) {
         this.decider = decider;
+        this.agents = new PatroniAgents(tasks, decider.programs());
         this.fence = fence;
         this.book = book;
         this.contexts = contexts;

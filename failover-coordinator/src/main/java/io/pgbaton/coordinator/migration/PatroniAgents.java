@@ -6,6 +6,7 @@ import io.pgbaton.cluster.spec.Patroni;
 import io.pgbaton.coordinator.context.BackgroundTasks;
 import io.pgbaton.coordinator.migration.MigrationState.Agent;
 import io.pgbaton.coordinator.recovery.host.HostCommand;
+import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.operations.patroni.PatroniMember;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -28,10 +29,12 @@ final class PatroniAgents {
     private static final Duration REPEAT = Duration.ofSeconds(10);
 
     private final BackgroundTasks tasks;
+    private final PermittedPrograms permitted;
     private final Set<String> stopping = ConcurrentHashMap.newKeySet();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
 
-    PatroniAgents(BackgroundTasks tasks) {
+    PatroniAgents(BackgroundTasks tasks, PermittedPrograms permitted) {
+        this.permitted = permitted;
         this.tasks = tasks;
     }
 
@@ -108,7 +111,7 @@ final class PatroniAgents {
                     try {
                         failures.put(
                                 task,
-                                new HostCommand(command, node)
+                                new HostCommand(command, node, permitted)
                                         .run()
                                         .failureReason()
                                         .map(

@@ -1,11 +1,11 @@
 package io.pgbaton.coordinator.migration;
 
-import io.pgbaton.connect.node.Rows;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
+import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.operations.adoption.ServerVersion;
 import java.time.Duration;
@@ -53,7 +53,15 @@ record ServerDetails(
                         Login.readOnly(spec.credentials().control(), ControlSession.DATABASE),
                         TIMEOUT)) {
             Rows row = session.query(QUERY, TIMEOUT);
-return new ServerDetails(new ServerVersion(row.integer(0, "version")), row.isTrue(0, "detached"), row.integer(0, "free_slots"), row.isTrue(0, "overrides_sync"), row.text(0, "config_file"), row.textOrEmpty(0, "loaded_files").lines().toList(), row.text(0, "archive_command"), row.text(0, "libraries"));
+            return new ServerDetails(
+                    new ServerVersion(row.integer(0, "version")),
+                    row.isTrue(0, "detached"),
+                    row.integer(0, "free_slots"),
+                    row.isTrue(0, "overrides_sync"),
+                    row.text(0, "config_file"),
+                    row.textOrEmpty(0, "loaded_files").lines().toList(),
+                    row.text(0, "archive_command"),
+                    row.text(0, "libraries"));
         }
     }
 }

@@ -97,10 +97,7 @@ public record NodeParameters(
         }
         Rows facts = session.query(FACTS, timeout);
         return new NodeParameters(
-                recorded,
-                byName,
-                facts.integer(0, "slots"),
-                facts.bigint(0, "segment"));
+                recorded, byName, facts.integer(0, "slots"), facts.bigint(0, "segment"));
     }
 
     /** Reads the node's record of the parameters that pgbaton has set. */

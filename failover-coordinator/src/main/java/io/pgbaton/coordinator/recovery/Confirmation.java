@@ -67,10 +67,10 @@ public final class Confirmation {
      */
     public String walsenderPids(ControlSession primary) throws NodeException {
         return primary.execute(
-                                "select coalesce(string_agg(pid::text, ','), '0')"
-                                        + " from pg_stat_activity"
-                                        + " where backend_type = 'walsender'")
-                        .singleText();
+                        "select coalesce(string_agg(pid::text, ','), '0')"
+                                + " from pg_stat_activity"
+                                + " where backend_type = 'walsender'")
+                .singleText();
     }
 
     /**

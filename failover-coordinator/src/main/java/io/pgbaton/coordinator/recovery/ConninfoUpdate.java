@@ -110,8 +110,7 @@ public final class ConninfoUpdate {
         Rows before = control.execute(STREAM);
         boolean streams = before.isTrue(0, "streams");
         if (streams
-                && (before.isTrue(0, "backlog")
-                        || ReplayMode.read(control).pausedOrDelayed())) {
+                && (before.isTrue(0, "backlog") || ReplayMode.read(control).pausedOrDelayed())) {
             return false;
         }
         control.set("primary_conninfo", wanted);
@@ -124,7 +123,6 @@ public final class ConninfoUpdate {
     }
 
     private static boolean hasReconnected(Rows before, Rows now) {
-        return now.isTrue(0, "streams")
-                && !before.text(0, "pid").equals(now.get(0, "pid"));
+        return now.isTrue(0, "streams") && !before.text(0, "pid").equals(now.get(0, "pid"));
     }
 }

@@ -2,8 +2,10 @@ package io.pgbaton.coordinator.recovery;
 
 import io.pgbaton.cluster.domain.Journal;
 import io.pgbaton.cluster.domain.RecoveryPhase;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.coordinator.recovery.host.FenceCommand;
+import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,12 +35,14 @@ final class EarlyFence implements AutoCloseable {
      * @param first whether this is the first run of the failover; {@code fence.command} runs only
      *     then
      */
-    static EarlyFence start(NodeAccess access, Journal journal, boolean first) {
+    static EarlyFence start(
+            NodeAccess access, Journal journal, boolean first, PermittedPrograms permitted) {
         Journal.Candidate candidate = journal.candidate();
         if (candidate != null && candidate.node().equals(journal.oldPrimary())) {
             return new EarlyFence(Optional.empty());
         }
-        EarlyFence fence = new EarlyFence(FenceCommand.ifConfigured(access.spec(), journal, first));
+        EarlyFence fence =
+                new EarlyFence(FenceCommand.ifConfigured(access.spec(), journal, first, permitted));
         fence.command.ifPresent(FenceCommand::start);
         if (journal.phase() != RecoveryPhase.READOPTING) {
             Thread.ofVirtual()
@@ -57,7 +61,7 @@ final class EarlyFence implements AutoCloseable {
             // This is the usual case: the old primary is dead, and needs no SQL fence.
             LOG.debugf(
                     "old primary could not be fenced by SQL node=%s cause=%s",
-                    node, e.getMessage());
+                    node, Failures.reason(e, LOG));
         } finally {
             looked.complete(true);
         }

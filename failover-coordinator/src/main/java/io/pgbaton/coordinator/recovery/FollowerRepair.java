@@ -3,12 +3,14 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.Topology;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.coordinator.domain.Lineage;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * never repointed.
  */
 public final class FollowerRepair {
+
+    private static final Logger LOG = Logger.getLogger(FollowerRepair.class);
 
     private final NodeAccess access;
     private final Topology topology;
@@ -63,7 +67,7 @@ public final class FollowerRepair {
             }
             return new Followers(access, ofEpoch, line, Map.of()).revokeAndRepoint(node, ifHeld);
         } catch (NodeException | NotRevoked | RuntimeException e) {
-            return NotRepointed.transientReason(String.valueOf(e.getMessage()));
+            return NotRepointed.transientReason(Failures.reason(e, LOG));
         }
     }
 

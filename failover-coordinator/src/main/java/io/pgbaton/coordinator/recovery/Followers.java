@@ -6,6 +6,7 @@ import io.pgbaton.cluster.domain.QuorumRule;
 import io.pgbaton.cluster.domain.Rejoin;
 import io.pgbaton.cluster.domain.TimelineHistory;
 import io.pgbaton.cluster.domain.WalPosition;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.StepGuard;
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * re-cloned.
  */
 final class Followers {
+
+    private static final Logger LOG = Logger.getLogger(Followers.class);
 
     private final NodeAccess access;
     private final QuorumRule rule;
@@ -226,7 +230,7 @@ final class Followers {
                                     result.diverged().add(node);
                                 }
                             } catch (NodeException | NotRevoked | RuntimeException e) {
-                                result.against().put(node, String.valueOf(e.getMessage()));
+                                result.against().put(node, Failures.reason(e, LOG));
                             }
                         });
     }

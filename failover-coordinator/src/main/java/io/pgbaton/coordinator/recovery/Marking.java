@@ -72,9 +72,6 @@ public final class Marking {
                         + Sql.literal(marker.toString())
                         + "::pg_lsn";
         return Poll.within(access.timing().acknowledge())
-                .until(
-                        () ->
-                                rule.acknowledgedBy(
-                                        control.execute(flushed).firstColumn()));
+                .until(() -> rule.acknowledgedBy(control.execute(flushed).firstColumn()));
     }
 }

@@ -1,5 +1,6 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import io.pgbaton.connect.node.StepGuard;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * (docs/design/failover.md, "Held standbys").
  */
 public final class ParallelRevocation implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(ParallelRevocation.class);
 
     private final Map<String, Standby> revoked = new TreeMap<>();
     private final Map<String, String> against = new TreeMap<>();
@@ -208,7 +212,7 @@ public final class ParallelRevocation implements AutoCloseable {
             replies.add(new Reply.Held(access, node, String.valueOf(e.getMessage())));
         } catch (NodeException | NotRevoked | RuntimeException | Error e) {
             // Report every kind of failure, or the caller would wait forever for this reply.
-            replies.add(new Reply.Failed(node, String.valueOf(e.getMessage())));
+            replies.add(new Reply.Failed(node, Failures.reason(e, LOG)));
         } finally {
             prepared(node);
         }

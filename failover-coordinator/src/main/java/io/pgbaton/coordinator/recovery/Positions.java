@@ -61,9 +61,7 @@ public final class Positions {
 
     private static Marker marker(Rows rows, int row) {
         return new Marker(
-                new Epoch(rows.bigint(row, "epoch")),
-                rows.text(row, "node"),
-                rows.lsn(row, "lsn"));
+                new Epoch(rows.bigint(row, "epoch")), rows.text(row, "node"), rows.lsn(row, "lsn"));
     }
 
     /** Returns all markers on the node, oldest first. */

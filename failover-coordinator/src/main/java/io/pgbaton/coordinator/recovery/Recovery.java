@@ -164,7 +164,7 @@ public final class Recovery {
 
     private Outcome proceed(
             NodeAccess access, Journal journal, ParallelRevocation revocation, boolean first) {
-        try (EarlyFence fence = EarlyFence.start(access, journal, first)) {
+        try (EarlyFence fence = EarlyFence.start(access, journal, first, context.programs())) {
             return switch (journal.phase()) {
                 case REVOKING -> revokeAndChoose(access, journal, revocation, fence);
                 case PROMOTING, SEALING ->

@@ -13,6 +13,7 @@ import io.pgbaton.coordinator.domain.evidence.Evidence;
 import io.pgbaton.coordinator.recovery.host.CommandRestart;
 import io.pgbaton.coordinator.recovery.host.NodeActivity;
 import io.pgbaton.coordinator.recovery.host.NodeRestart;
+import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.events.RecoveryAborted;
 import io.pgbaton.events.RecoveryAdvanced;
 import io.pgbaton.events.RecoveryRefused;
@@ -38,7 +39,8 @@ public record RecoveryContext(
         EventSink events,
         Clock clock,
         NodeRestart restart,
-        ReplicationRoutes routes) {
+        ReplicationRoutes routes,
+        PermittedPrograms programs) {
 
     /** Creates a context in which standbys resolve host names themselves. */
     public RecoveryContext(
@@ -49,7 +51,16 @@ public record RecoveryContext(
             EventSink events,
             Clock clock,
             NodeRestart restart) {
-        this(spec, dialer, guard, timing, events, clock, restart, ReplicationRoutes.NONE);
+        this(
+                spec,
+                dialer,
+                guard,
+                timing,
+                events,
+                clock,
+                restart,
+                ReplicationRoutes.NONE,
+                PermittedPrograms.ALL);
     }
 
     /** Creates a context that restarts nodes with the cluster file's {@code restart.command}. */
@@ -67,7 +78,23 @@ public record RecoveryContext(
                 timing,
                 events,
                 clock,
-                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED));
+                new CommandRestart(spec.restart(), NodeActivity.UNOBSERVED, PermittedPrograms.ALL));
+    }
+
+    /** Returns a context for other nodes, which no health-monitor observes yet. */
+    public RecoveryContext forOtherNodes(ClusterSpec other) {
+        NodeRestart command =
+                new CommandRestart(other.restart(), NodeActivity.UNOBSERVED, programs);
+        return new RecoveryContext(
+                other,
+                dialer,
+                guard,
+                timing,
+                events,
+                clock,
+                command,
+                ReplicationRoutes.NONE,
+                programs);
     }
 
     /**
@@ -76,13 +103,15 @@ public record RecoveryContext(
      * accepted.
      */
     public RecoveryContext withDialer(NodeDialer other) {
-        return new RecoveryContext(spec, other, guard, timing, events, clock, restart, routes);
+        return new RecoveryContext(
+                spec, other, guard, timing, events, clock, restart, routes, programs);
     }
 
     /** Returns this context with the time limits of a planned operation at the observed latency. */
     public RecoveryContext pacedFor(Evidence evidence) {
         Timing other = timing.forLatency(evidence.slowestLatency());
-        return new RecoveryContext(spec, dialer, guard, other, events, clock, restart, routes);
+        return new RecoveryContext(
+                spec, dialer, guard, other, events, clock, restart, routes, programs);
     }
 
     /** Returns an access to the nodes on behalf of the given promise. */

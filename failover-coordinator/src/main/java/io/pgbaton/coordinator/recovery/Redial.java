@@ -1,7 +1,9 @@
 package io.pgbaton.coordinator.recovery;
 
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This also tests the standby: one that cannot store a setting could not be promoted either.
  */
 public final class Redial {
+
+    private static final Logger LOG = Logger.getLogger(Redial.class);
 
     private final NodeAccess access;
 
@@ -38,7 +42,7 @@ public final class Redial {
             control.reload();
             return null;
         } catch (NodeException | RuntimeException e) {
-            return String.valueOf(e.getMessage());
+            return Failures.reason(e, LOG);
         }
     }
 

@@ -409,8 +409,6 @@ public final class Revocation {
                 facts.text(0, "system"),
                 facts.integer(0, "version"),
                 facts.isTrue(0, "delayed"),
-                Stream.of(facts.text(0, "limits").split(" ", -1))
-                        .map(Integer::valueOf)
-                        .toList());
+                Stream.of(facts.text(0, "limits").split(" ", -1)).map(Integer::valueOf).toList());
     }
 }

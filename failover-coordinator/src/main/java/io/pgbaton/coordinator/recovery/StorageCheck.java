@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.recovery;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.request.SwitchoverReport;
 import io.pgbaton.cluster.domain.request.SwitchoverReport.Check;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jboss.logging.Logger;
 
 /**
  * Checks that nodes can store a setting. A switchover writes settings on every node, and could not
@@ -18,6 +20,8 @@ import java.util.TreeMap;
  * (I11), which binds the node to nothing new.
  */
 public final class StorageCheck {
+
+    private static final Logger LOG = Logger.getLogger(StorageCheck.class);
 
     private final NodeAccess access;
     private final List<String> nodes;
@@ -61,7 +65,7 @@ public final class StorageCheck {
                     try {
                         storing.join();
                     } catch (NodeException | RuntimeException e) {
-                        against.put(node, String.valueOf(e.getMessage()));
+                        against.put(node, Failures.reason(e, LOG));
                     }
                 });
         return against;

@@ -96,8 +96,7 @@ record UnloggedTables(RecoveryContext context, String primary) {
                 context.dialer()
                         .connect(context.spec().nodeOrThrow(primary).address(), login, TIMEOUT)) {
             new ProfileReader(TIMEOUT).begin(session);
-            return Optional.of(
-                    session.query(sql, TIMEOUT).firstColumn());
+            return Optional.of(session.query(sql, TIMEOUT).firstColumn());
         } catch (NodeException e) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.pgbaton.coordinator.site;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.site.SiteNote;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
@@ -158,7 +159,8 @@ final class NodePoller implements AutoCloseable {
                 LOG.debugf("node poll failed node=%s cause=%s", node.name(), e.getMessage());
                 failed(node.name(), e.kind());
             } catch (RuntimeException e) {
-                LOG.debugf(e, "node poll failed node=%s", node.name());
+                LOG.debugf(
+                        "node poll failed node=%s cause=%s", node.name(), Failures.reason(e, LOG));
                 failed(node.name(), NodeException.Kind.SQL);
             }
             LockSupport.parkNanos(CALM.toNanos());

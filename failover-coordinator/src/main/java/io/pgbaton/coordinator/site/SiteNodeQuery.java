@@ -1,7 +1,6 @@
 package io.pgbaton.coordinator.site;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.connect.node.FileSettings;
@@ -76,8 +75,7 @@ final class SiteNodeQuery {
                 heartbeat == null ? null : Instant.ofEpochMilli(Long.parseLong(heartbeat)),
                 state.get(0, "epoch") == null
                         ? Marker.NONE
-                        : new Marker(
-                                epoch(state), state.text(0, "node"), state.lsn(0, "lsn")),
+                        : new Marker(epoch(state), state.text(0, "node"), state.lsn(0, "lsn")),
                 !noted || answers.get(1).isEmpty()
                         ? null
                         : new Baton(epoch(answers.get(1)), answers.get(1).text(0, "site")),

@@ -209,8 +209,7 @@ final class StandbySiteMaintenance {
             Rows file =
                     replication.query(
                             "TIMELINE_HISTORY " + topology.timeline(), NodePoller.PATIENCE);
-            return TimelineHistory.parse(
-                            topology.timeline(), file.text(0, "content"))
+            return TimelineHistory.parse(topology.timeline(), file.text(0, "content"))
                     .switches()
                     .stream()
                     .filter(change -> change.at().compareTo(Lsn.parse(marked)) > 0)

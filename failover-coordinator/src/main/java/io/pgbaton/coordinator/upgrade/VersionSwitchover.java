@@ -325,8 +325,8 @@ public final class VersionSwitchover {
         int timeline =
                 Integer.parseInt(
                         next.execute(
-                                                "select ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int")
-                                        .singleText());
+                                        "select ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int")
+                                .singleText());
         String why =
                 "switched to PostgreSQL %d by %s"
                         .formatted(order.inactiveVersion(), order.requesterDescription());
@@ -340,15 +340,7 @@ public final class VersionSwitchover {
                                 new StoredSpec(order.file(), order.author(), topology.since()),
                                 other));
         next.close();
-        RecoveryContext there =
-                new RecoveryContext(
-                        other,
-                        context.dialer(),
-                        context.guard(),
-                        context.timing(),
-                        context.events(),
-                        context.clock());
-        return new Recovery(there, book).resume(opening);
+        return new Recovery(context.forOtherNodes(other), book).resume(opening);
     }
 
     private Topology topology() {

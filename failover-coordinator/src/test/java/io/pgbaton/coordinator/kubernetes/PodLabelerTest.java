@@ -14,6 +14,7 @@ import io.pgbaton.coordinator.context.NodePods;
 import io.pgbaton.coordinator.context.PoolPods;
 import io.pgbaton.coordinator.context.RoutineLogins;
 import io.pgbaton.coordinator.decider.DeciderFixture;
+import io.pgbaton.coordinator.recovery.host.PermittedPrograms;
 import io.pgbaton.operations.alerts.AlertBoard;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,7 +115,8 @@ class PodLabelerTest {
                 fixture.context.clock(),
                 host -> {},
                 pods,
-                new RoutineLogins(System::nanoTime));
+                new RoutineLogins(System::nanoTime),
+                PermittedPrograms.ALL);
     }
 
     private static final class Pods implements NodePods {

@@ -12,6 +12,7 @@ import io.pgbaton.cluster.domain.request.RunKind;
 import io.pgbaton.cluster.domain.site.SiteReport;
 import io.pgbaton.cluster.store.BackupKeys;
 import io.pgbaton.cluster.store.Store;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.ClusterStatus.NodeLine;
 import io.pgbaton.operations.status.ClusterStatus.PoolLine;
@@ -172,7 +173,7 @@ public final class ClusterMetrics implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.infof(
                     "cannot update cluster metrics, keeping previous values cause=%s",
-                    e.getMessage());
+                    Failures.reason(e, LOG));
         }
     }
 
@@ -182,7 +183,7 @@ public final class ClusterMetrics implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.infof(
                     "cannot compute a metric, omitting it cluster=%s cause=%s",
-                    status.cluster(), e.getMessage());
+                    status.cluster(), Failures.reason(e, LOG));
             return List.of();
         }
     }

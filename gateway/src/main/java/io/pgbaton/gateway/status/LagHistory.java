@@ -1,5 +1,6 @@
 package io.pgbaton.gateway.status;
 
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.operations.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public final class LagHistory implements AutoCloseable {
         try {
             add(statuses.get());
         } catch (RuntimeException e) {
-            LOG.infof("cannot sample replication lag cause=%s", e.getMessage());
+            LOG.infof("cannot sample replication lag cause=%s", Failures.reason(e, LOG));
         }
     }
 

@@ -64,9 +64,7 @@ public record StandbyServer(String node, String host, int port, String data, Str
             Rows rows = session.query(STREAMING, timeout);
             Map<String, Long> behind = new TreeMap<>();
             for (int i = 0; i < rows.size(); i++) {
-                behind.put(
-                        rows.text(i, "node"),
-                        rows.bigint(i, "behind"));
+                behind.put(rows.text(i, "node"), rows.bigint(i, "behind"));
             }
             return behind;
         } catch (NodeException e) {

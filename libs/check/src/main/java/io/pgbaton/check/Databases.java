@@ -54,8 +54,7 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
             if (answer.getValue().isPresent()) {
                 Rows rows = answer.getValue().get();
                 unseen.remove(answer.getKey());
-                unlogged.put(
-                        answer.getKey(), rows.bigint(0, "unlogged"));
+                unlogged.put(answer.getKey(), rows.bigint(0, "unlogged"));
                 repmgr = rows.isTrue(0, "repmgr") ? answer.getKey() : repmgr;
             }
         }

@@ -39,10 +39,8 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
                         sights.stream().filter(ServerSnapshot::standby).toList(),
                         session ->
                                 Long.valueOf(
-                                        session.query(
-                                                                "select " + OWN,
-                                                                ReadOnlyQueries.PATIENCE)
-                                                        .singleText()));
+                                        session.query("select " + OWN, ReadOnlyQueries.PATIENCE)
+                                                .singleText()));
         List<ServerSnapshot> upstreams =
                 sights.stream().filter(one -> one.senders().size() > 1).toList();
         return new Positions(held, fromEach(visits, upstreams, Positions::sent));
@@ -70,9 +68,7 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
         Rows rows = session.query(SENT, ReadOnlyQueries.PATIENCE);
         Map<Integer, Long> sent = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
-            sent.put(
-                    rows.integer(row, "pid"),
-                    rows.bigint(row, "sent"));
+            sent.put(rows.integer(row, "pid"), rows.bigint(row, "sent"));
         }
         return sent;
     }

@@ -1,10 +1,10 @@
 package io.pgbaton.node;
 
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -92,17 +92,20 @@ record CloneCatchUp(
 
     /** Starts receiving at the beginning of the segment in which the slot is. */
     private Process startReceiver(Path incoming) throws IOException {
-        return new Subprocess(List.of(
-                        "sh",
-                        "-c",
-                        UNTIL_END_OF_INPUT,
-                        "sh",
-                        tools.program("pg_receivewal"),
-                        "--directory=" + incoming,
-                        "--slot=" + slot,
-                        "--dbname=" + PostgresTools.connection(spec, source),
-                        "--status-interval=1",
-                        "--no-loop")).outputTo(Redirect.INHERIT).startWithOpenInput();
+        return new Subprocess(
+                        List.of(
+                                "sh",
+                                "-c",
+                                UNTIL_END_OF_INPUT,
+                                "sh",
+                                tools.program("pg_receivewal"),
+                                "--directory=" + incoming,
+                                "--slot=" + slot,
+                                "--dbname=" + PostgresTools.connection(spec, source),
+                                "--status-interval=1",
+                                "--no-loop"))
+                .outputTo(Redirect.INHERIT)
+                .startWithOpenInput();
     }
 
     private static void stop(Process receiver) throws IOException {

@@ -1,8 +1,8 @@
 package io.pgbaton.node;
 
-import java.lang.ProcessBuilder.Redirect;
 import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +52,14 @@ record DataOwner(int user, int group) {
             String own = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.UTF_8);
             words.addAll(List.of(own.split("\0")));
             // libpq searches HOME for certificates, and fails if it cannot read that directory.
-Process again = new Subprocess(words).withoutVariables("HOME"::equals).inputFrom(Redirect.INHERIT).outputTo(Redirect.INHERIT).errorsTo(Redirect.INHERIT).start();
-return OptionalInt.of(Subprocess.await(again));
+            Process again =
+                    new Subprocess(words)
+                            .withoutVariables("HOME"::equals)
+                            .inputFrom(Redirect.INHERIT)
+                            .outputTo(Redirect.INHERIT)
+                            .errorsTo(Redirect.INHERIT)
+                            .start();
+            return OptionalInt.of(Subprocess.await(again));
         } catch (IOException e) {
             throw new PreparationException(
                     "cannot switch to the user that owns the data directory: "

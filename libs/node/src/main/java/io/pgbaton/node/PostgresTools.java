@@ -1,7 +1,5 @@
 package io.pgbaton.node;
 
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Rejoin;
@@ -9,9 +7,11 @@ import io.pgbaton.cluster.domain.RejoinProgress;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.dns.HostResolver;
 import io.pgbaton.connect.node.Conninfo;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -266,8 +266,8 @@ final class PostgresTools {
      */
     boolean runWithProgress(
             List<String> words, Map<String, String> environment, Consumer<String> reader) {
-try {
-Process process = new Subprocess(words).withVariables(environment).inCLocale().start();
+        try {
+            Process process = new Subprocess(words).withVariables(environment).inCLocale().start();
             try (BufferedReader lines = process.inputReader()) {
                 lines.lines().forEach(reader.andThen(this::forward));
             }
@@ -289,13 +289,15 @@ Process process = new Subprocess(words).withVariables(environment).inCLocale().s
         if (first.isEmpty()) {
             return Optional.empty();
         }
-        List<String> words = List.of(program("pg_waldump"),
+        List<String> words =
+                List.of(
+                        program("pg_waldump"),
                         "--path=" + wal.path(),
                         "--start=" + from,
                         first.get(),
                         wal.last(first.get()));
-try {
-Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.PIPE).start();
+        try {
+            Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.PIPE).start();
             try (BufferedReader lines = process.inputReader();
                     BufferedReader errors = process.errorReader()) {
                 Rejoin.Lost lost = DivergedWal.count(timeline, from, lines.lines());
@@ -417,8 +419,8 @@ Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.PIPE).star
      * is one.
      */
     private static Optional<String> runForOutput(List<String> words, @Nullable Duration limit) {
-try {
-Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.DISCARD).start();
+        try {
+            Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.DISCARD).start();
             if (limit != null) {
                 CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
                         .execute(process.toHandle()::destroyForcibly);

@@ -1,8 +1,8 @@
 package io.pgbaton.node;
 
-import java.lang.ProcessBuilder.Redirect;
 import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -35,16 +35,20 @@ record StartTrial(String postgres) {
                         "-c",
                         "lc_messages=C");
         List<String> words = Stream.of(command, options, plainLog).flatMap(List::stream).toList();
-try {
-Process process = new Subprocess(words).outputTo(Redirect.DISCARD).errorsTo(Redirect.PIPE).start();
+        try {
+            Process process =
+                    new Subprocess(words)
+                            .outputTo(Redirect.DISCARD)
+                            .errorsTo(Redirect.PIPE)
+                            .start();
             String errors =
                     new String(process.getErrorStream().readAllBytes(), StandardCharsets.US_ASCII);
             int status = Subprocess.await(process);
             return status == 0 ? Optional.empty() : Optional.of(firstError(errors, status));
         } catch (IOException e) {
             throw PostgresTools.cannotRun(words, e);
-} catch (InterruptedException e) {
-throw PostgresTools.interrupted(e);
+        } catch (InterruptedException e) {
+            throw PostgresTools.interrupted(e);
         }
     }
 

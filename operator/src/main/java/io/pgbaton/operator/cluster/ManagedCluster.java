@@ -5,6 +5,7 @@ import io.pgbaton.cluster.domain.Topology;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.cluster.store.DeclaredFile;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operations.status.ClusterStatus;
 import io.pgbaton.operations.status.StatusReader;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * one thread at a time.
  */
 public final class ManagedCluster {
+
+    private static final Logger LOG = Logger.getLogger(ManagedCluster.class);
 
     /**
      * The interval at which an unchanged resource is applied again, to replace deleted objects,
@@ -107,7 +111,8 @@ public final class ManagedCluster {
             unavailable =
                     Finding.unknown(
                             "OperatorError",
-                            "The operator cannot observe or update the cluster: " + e.getMessage());
+                            "The operator cannot observe or update the cluster: "
+                                    + Failures.reason(e, LOG));
         }
         return Observation.unknown(
                 accepted,

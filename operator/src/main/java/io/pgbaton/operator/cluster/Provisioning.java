@@ -2,6 +2,7 @@ package io.pgbaton.operator.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.pgbaton.cluster.store.StoreUnavailable;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.operations.pod.PodReport;
 import io.pgbaton.operator.adapter.KubernetesObjects;
 import io.pgbaton.operator.objects.Blueprint;
@@ -19,11 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 
 /**
  * Creates or updates the objects of one resource, and its cluster file. Every step can be repeated.
  */
 record Provisioning(ControlPlane plane, BatonCluster resource) {
+
+    private static final Logger LOG = Logger.getLogger(Provisioning.class);
 
     /**
      * Applies the resource, and returns the condition Accepted.
@@ -47,7 +51,7 @@ record Provisioning(ControlPlane plane, BatonCluster resource) {
         } catch (StoreUnavailable e) {
             return Finding.unknown("EtcdUnavailable", String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            return Finding.unknown("OperatorError", e.toString());
+            return Finding.unknown("OperatorError", Failures.reason(e, LOG));
         }
     }
 

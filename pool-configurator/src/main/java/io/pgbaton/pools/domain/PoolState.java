@@ -1,7 +1,6 @@
 package io.pgbaton.pools.domain;
 
 import io.pgbaton.cluster.domain.Epoch;
-import java.time.Duration;
 import java.time.Instant;
 
 /**

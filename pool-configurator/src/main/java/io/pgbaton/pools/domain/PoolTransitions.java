@@ -71,7 +71,8 @@ public final class PoolTransitions {
      *
      * @param bound how long clients may be paused while the primary is only suspected
      */
-    public static PoolState next(PoolState state, PoolDeclaration declaration, Instant now, Duration bound) {
+    public static PoolState next(
+            PoolState state, PoolDeclaration declaration, Instant now, Duration bound) {
         return apply(state, stimulus(state, declaration, now), declaration, now, bound);
     }
 

@@ -1,6 +1,5 @@
 package io.pgbaton.pools.reconcile;
 
-import io.pgbaton.pools.domain.PoolTransitions;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.store.StoreUnavailable;
 import io.pgbaton.cluster.time.MainLoops;
@@ -10,6 +9,7 @@ import io.pgbaton.pools.domain.PoolDeclaration;
 import io.pgbaton.pools.domain.PoolState;
 import io.pgbaton.pools.domain.PoolState.Paused;
 import io.pgbaton.pools.domain.PoolState.Turning;
+import io.pgbaton.pools.domain.PoolTransitions;
 import io.pgbaton.pools.domain.Target;
 import java.io.IOException;
 import java.time.Duration;

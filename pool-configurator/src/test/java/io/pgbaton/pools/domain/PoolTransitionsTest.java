@@ -94,7 +94,8 @@ class PoolTransitionsTest {
         PoolState outlasted = new Outlasted(new Epoch(1), first);
         // When
         PoolState next =
-                PoolTransitions.next(outlasted, 
+                PoolTransitions.next(
+                        outlasted,
                         declaration(1, new PauseReason.Suspected(8, new Epoch(1), START)),
                         START,
                         BOUND);
@@ -107,7 +108,8 @@ class PoolTransitionsTest {
         // Given
         PoolDeclaration recovering =
                 declaration(1, new PauseReason.Recovering(new Epoch(2), false));
-        PoolState paused = PoolTransitions.next(new Serving(new Epoch(1)), recovering, START, BOUND);
+        PoolState paused =
+                PoolTransitions.next(new Serving(new Epoch(1)), recovering, START, BOUND);
         // When
         PoolState later = PoolTransitions.next(paused, recovering, START.plusSeconds(3600), BOUND);
         // Then
@@ -132,7 +134,8 @@ class PoolTransitionsTest {
         Instant now = START;
         PoolState turning = new Turning(new Epoch(2), now);
         PoolState paused =
-                PoolTransitions.next(turning, 
+                PoolTransitions.next(
+                        turning,
                         declaration(2, new PauseReason.Recovering(new Epoch(3), false)),
                         now,
                         BOUND);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command the command, or null if the cluster file has none
  */
-public record CommandRestart(ClusterSpec.@Nullable Command command, NodeActivity activity)
+public record CommandRestart(
+        ClusterSpec.@Nullable Command command, NodeActivity activity, PermittedPrograms permitted)
         implements NodeRestart {
 
     private static final Duration POLL = Duration.ofMillis(200);
@@ -56,7 +57,7 @@ public record CommandRestart(ClusterSpec.@Nullable Command command, NodeActivity
     }
 
     private Optional<String> runOnce(ClusterSpec.Command declared, ClusterSpec.Node node) {
-        return new HostCommand(declared, node)
+        return new HostCommand(declared, node, permitted)
                 .run(() -> activity.isWorking(node.name()))
                 .failureReason()
                 .map(trouble -> "restart.command " + trouble);

@@ -18,9 +18,10 @@ public final class FenceCommand {
     private final String node;
     private final HostCommand command;
 
-    private FenceCommand(ClusterSpec.Command command, ClusterSpec.Node node) {
+    private FenceCommand(
+            ClusterSpec.Command command, ClusterSpec.Node node, PermittedPrograms permitted) {
         this.node = node.name();
-        this.command = new HostCommand(command, node);
+        this.command = new HostCommand(command, node, permitted);
     }
 
     /**
@@ -32,7 +33,7 @@ public final class FenceCommand {
      *     the old primary may have been brought back as a voter or for re-adoption
      */
     public static Optional<FenceCommand> ifConfigured(
-            ClusterSpec spec, Journal journal, boolean first) {
+            ClusterSpec spec, Journal journal, boolean first, PermittedPrograms permitted) {
         ClusterSpec.Command command = spec.fence();
         if (command == null
                 || !first
@@ -40,7 +41,8 @@ public final class FenceCommand {
                 || journal.phase() == RecoveryPhase.READOPTING) {
             return Optional.empty();
         }
-        return Optional.of(new FenceCommand(command, spec.nodeOrThrow(journal.oldPrimary())));
+        return Optional.of(
+                new FenceCommand(command, spec.nodeOrThrow(journal.oldPrimary()), permitted));
     }
 
     /** Runs the command on its own thread, concurrently with the recovery. */

@@ -1,8 +1,7 @@
 package io.pgbaton.coordinator.recovery.host;
 
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.cluster.spec.ClusterSpec;
+import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.coordinator.recovery.Deadline;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +23,7 @@ public final class HostCommand {
 
     private final List<String> words;
     private final Duration timeout;
+    private final PermittedPrograms permitted;
     private volatile boolean withdrawn;
     private volatile @Nullable Process process;
 
@@ -55,7 +55,9 @@ public final class HostCommand {
      * Creates the command, replacing the placeholders for node and host in its arguments with this
      * node's name and host.
      */
-    public HostCommand(ClusterSpec.Command command, ClusterSpec.Node node) {
+    public HostCommand(
+            ClusterSpec.Command command, ClusterSpec.Node node, PermittedPrograms permitted) {
+        this.permitted = permitted;
         this.timeout = command.timeout();
         this.words =
                 command.command().stream()
@@ -77,7 +79,7 @@ public final class HostCommand {
         if (withdrawn) {
             return WITHDRAWN;
         }
-        Optional<String> objection = PermittedPrograms.objection(words.getFirst());
+        Optional<String> objection = permitted.objection(words.getFirst());
         if (objection.isPresent()) {
             return new Result(End.NOT_STARTED, objection.get());
         }

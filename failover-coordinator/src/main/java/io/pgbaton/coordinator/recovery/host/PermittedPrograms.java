@@ -7,36 +7,30 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process-wide allowlist of programs that cluster files may run. Anyone with write access to
- * etcd can change a cluster file, but the owner of a host must decide what runs on it.
+ * The programs that cluster files may run. Anyone with write access to etcd can change a cluster
+ * file, but the owner of a host must decide what runs on it.
+ *
+ * @param only the permitted programs, each as the first word of a command; null to permit all
  */
-public final class PermittedPrograms {
+public record PermittedPrograms(@Nullable Set<String> only) {
+
+    public static final PermittedPrograms ALL = new PermittedPrograms(null);
 
     private static final Logger LOG = Logger.getLogger(PermittedPrograms.class);
 
-    /** The permitted programs, or null if all are permitted. */
-    private static volatile @Nullable Set<String> permitted;
-
-    private PermittedPrograms() {}
-
-    /**
-     * Restricts cluster files to these programs from now on.
-     *
-     * @param programs the permitted programs, each as the first word of a command, or an empty
-     *     {@code Optional} to permit all
-     */
-    public static void restrictTo(Optional<List<String>> programs) {
-        permitted = programs.map(Set::copyOf).orElse(null);
-        if (programs.isEmpty()) {
-            LOG.info(
-                    "fence.command and restart.command in cluster files may run any program on this host;"
-                            + " set pgbaton.programs to restrict them");
+    /** Returns what the setting {@code pgbaton.programs} permits, which is all if it is unset. */
+    public static PermittedPrograms configured(Optional<List<String>> programs) {
+        if (programs.isPresent()) {
+            return new PermittedPrograms(Set.copyOf(programs.get()));
         }
+        LOG.info(
+                "fence.command and restart.command in cluster files may run any program on this host;"
+                        + " set pgbaton.programs to restrict them");
+        return ALL;
     }
 
     /** Returns why a program may not be run, or empty if it is permitted. */
-    static Optional<String> objection(String program) {
-        Set<String> only = permitted;
+    Optional<String> objection(String program) {
         return only == null || only.contains(program)
                 ? Optional.empty()
                 : Optional.of(

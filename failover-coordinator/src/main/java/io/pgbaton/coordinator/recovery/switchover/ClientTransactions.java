@@ -59,9 +59,9 @@ public final class ClientTransactions {
 
     String ago(Duration span) throws NodeException {
         return query.run(
-                                "select (clock_timestamp() - interval '%s ms')::text"
-                                        .formatted(span.toMillis()))
-                        .singleText();
+                        "select (clock_timestamp() - interval '%s ms')::text"
+                                .formatted(span.toMillis()))
+                .singleText();
     }
 
     /** Returns whether all transactions that had begun by the given time have ended. */

@@ -88,6 +88,8 @@ class CommandRestartTest {
 
     private Optional<String> restart(String script, Duration timeout, NodeActivity activity) {
         List<String> words = List.of("sh", "-c", "cd \"$0\"; " + script, folder.toString());
-        return new CommandRestart(new ClusterSpec.Command(words, timeout), activity).run(NODE);
+        return new CommandRestart(
+                        new ClusterSpec.Command(words, timeout), activity, PermittedPrograms.ALL)
+                .run(NODE);
     }
 }

@@ -41,7 +41,8 @@ class FenceCommandTest {
 
         // When
         Optional<FenceCommand> command =
-                FenceCommand.ifConfigured(fixture.context.spec(), journal, first);
+                FenceCommand.ifConfigured(
+                        fixture.context.spec(), journal, first, PermittedPrograms.ALL);
 
         // Then
         assertThat(command.isPresent()).isEqualTo(due);
@@ -55,7 +56,8 @@ class FenceCommandTest {
 
         // When
         Optional<FenceCommand> command =
-                FenceCommand.ifConfigured(fixture.context.spec(), begun, true);
+                FenceCommand.ifConfigured(
+                        fixture.context.spec(), begun, true, PermittedPrograms.ALL);
 
         // Then
         assertThat(command).isEmpty();

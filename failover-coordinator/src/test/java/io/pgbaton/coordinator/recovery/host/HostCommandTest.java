@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,12 +115,19 @@ class HostCommandTest {
     @Test
     void shouldRunOnlyPermittedPrograms() {
         // Given
-        PermittedPrograms.restrictTo(Optional.of(List.of("true")));
+        PermittedPrograms permitted = PermittedPrograms.configured(Optional.of(List.of("true")));
 
         // When
         List<HostCommand.Result> results =
-                List.of(command(LONG, "true").run(), command(LONG, "sh", "-c", "true").run());
-        PermittedPrograms.restrictTo(Optional.empty());
+                Stream.of(List.of("true"), List.of("sh", "-c", "true"))
+                        .map(
+                                words ->
+                                        new HostCommand(
+                                                        new ClusterSpec.Command(words, LONG),
+                                                        NODE,
+                                                        permitted)
+                                                .run())
+                        .toList();
 
         // Then
         assertThat(results)
@@ -132,7 +140,8 @@ class HostCommandTest {
     }
 
     private static HostCommand command(Duration timeout, String... words) {
-        return new HostCommand(new ClusterSpec.Command(List.of(words), timeout), NODE);
+        return new HostCommand(
+                new ClusterSpec.Command(List.of(words), timeout), NODE, PermittedPrograms.ALL);
     }
 
     private static List<ProcessHandle> children() {

@@ -203,8 +203,7 @@ final class ApplicationPools {
     }
 
     private static Name name(Rows rows, int row) {
-        return new Name(
-                rows.textOrEmpty(row, "database"), rows.textOrEmpty(row, "user"));
+        return new Name(rows.textOrEmpty(row, "database"), rows.textOrEmpty(row, "user"));
     }
 
     private static boolean isServed(Rows rows, int row) {

@@ -369,9 +369,7 @@ public final class PgBouncerObserver implements PoolObserver {
     private static Map<String, String> settings(Rows config) {
         Map<String, String> settings = new HashMap<>();
         for (int row = 0; row < config.size(); row++) {
-            settings.put(
-                    config.text(row, "key"),
-                    config.textOrEmpty(row, "value"));
+            settings.put(config.text(row, "key"), config.textOrEmpty(row, "value"));
         }
         return settings;
     }

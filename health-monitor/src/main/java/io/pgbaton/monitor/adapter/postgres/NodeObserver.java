@@ -1,6 +1,7 @@
 package io.pgbaton.monitor.adapter.postgres;
 
 import io.pgbaton.cluster.access.NodeAddress;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * connection is kept until another one works (docs/design/decisions/0142). Used by a single thread.
  */
 public final class NodeObserver implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(NodeObserver.class);
 
     /**
      * How long a query is unanswered before one login begins beside it, in case the connection is
@@ -191,7 +195,7 @@ public final class NodeObserver implements AutoCloseable {
             result = attempt.run(ping);
         } catch (RuntimeException e) {
             attempt.abandon();
-            result = new ProbeResult.NotProbed("the probe failed with " + e);
+            result = new ProbeResult.NotProbed("the probe failed with " + Failures.reason(e, LOG));
         }
         Ended end = new Ended(attempt, result);
         boolean awaited = probing;

@@ -38,8 +38,7 @@ public final class InactiveSideArchiving {
                 dialer.connect(
                         spec.nodeOrThrow(primary).address(), PrimaryServer.login(spec), timeout)) {
             ArchivePermit permit = new ArchivePermit(session, timeout);
-            int timeline =
-                    Integer.parseInt(session.query(TIMELINE, timeout).singleText());
+            int timeline = Integer.parseInt(session.query(TIMELINE, timeout).singleText());
             Epoch promised = permit.promise().epoch();
             if (permit.isWritten(ArchivePermit.of(promised, timeline))
                     && hasEpochSlot(session, promised, timeout)) {

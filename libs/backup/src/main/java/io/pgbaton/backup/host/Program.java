@@ -1,13 +1,11 @@
 package io.pgbaton.backup.host;
 
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.backup.BackupException;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +23,7 @@ public final class Program {
 
     /** The time that a terminated program has to clean up. */
     public static final Duration TERMINATION_GRACE = Duration.ofSeconds(5);
+
     private static final long LOOK_MILLIS = 200;
 
     /** The maximum size in bytes of the output that is kept in memory. */
@@ -149,7 +148,7 @@ public final class Program {
 
     private static Process start(List<String> words, Map<String, String> environment) {
         try {
-return withCleanEnvironment(words).withVariables(environment).start();
+            return withCleanEnvironment(words).withVariables(environment).start();
         } catch (IOException e) {
             throw new BackupException(
                     "cannot run " + words.getFirst() + " on this host; install it", e);
@@ -161,7 +160,9 @@ return withCleanEnvironment(words).withVariables(environment).start();
      * which are meant for other programs.
      */
     public static Subprocess withCleanEnvironment(List<String> words) {
-        return new Subprocess(words).withoutVariables(name -> name.toUpperCase(Locale.ROOT).startsWith("PG")).inCLocale();
+        return new Subprocess(words)
+                .withoutVariables(name -> name.toUpperCase(Locale.ROOT).startsWith("PG"))
+                .inCLocale();
     }
 
     private static void read(

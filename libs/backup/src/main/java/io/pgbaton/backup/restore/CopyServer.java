@@ -1,7 +1,5 @@
 package io.pgbaton.backup.restore;
 
-import java.lang.ProcessBuilder.Redirect;
-import io.pgbaton.connect.process.Subprocess;
 import io.pgbaton.backup.BackupException;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.host.Program;
@@ -9,10 +7,12 @@ import io.pgbaton.backup.host.RestoreDirectories;
 import io.pgbaton.backup.host.ServerPrograms;
 import io.pgbaton.cluster.time.Wait;
 import io.pgbaton.connect.node.Sql;
+import io.pgbaton.connect.process.Subprocess;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,10 @@ public final class CopyServer implements AutoCloseable {
         words.addAll(
                 CopyOwner.commandLine(List.of(programs.path("postgres"), "-D", data.toString())));
         File log = data.resolve(CopyLog.NAME).toFile();
-Subprocess server = Program.withCleanEnvironment(words).withVariables(Map.of("RUN_COPY", script())).outputTo(Redirect.to(log));
+        Subprocess server =
+                Program.withCleanEnvironment(words)
+                        .withVariables(Map.of("RUN_COPY", script()))
+                        .outputTo(Redirect.to(log));
         try {
             return new CopyServer(data, programs, server.startWithOpenInput());
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.pgbaton.backup.archive.ArchivedWal;
 import io.pgbaton.backup.host.CopyOwner;
 import io.pgbaton.backup.tool.BackupTool;
 import io.pgbaton.cluster.domain.Lsn;
+import io.pgbaton.cluster.text.Failures;
 import io.pgbaton.cluster.time.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * the end of the WAL and start up. A missing or damaged segment does end the WAL, and is recorded.
  */
 final class WalSupply implements AutoCloseable {
+
+    private static final Logger LOG = Logger.getLogger(WalSupply.class);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
@@ -135,7 +139,7 @@ final class WalSupply implements AutoCloseable {
         } catch (IOException | UncheckedIOException e) {
             trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
         } catch (RuntimeException e) {
-            trouble = e instanceof BackupException ? e.getMessage() : e.toString();
+            trouble = Failures.reason(e, LOG);
         }
     }
 

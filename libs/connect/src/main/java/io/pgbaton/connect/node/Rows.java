@@ -1,8 +1,8 @@
 package io.pgbaton.connect.node;
 
 import io.pgbaton.cluster.domain.Lsn;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

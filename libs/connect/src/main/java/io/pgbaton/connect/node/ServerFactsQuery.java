@@ -1,14 +1,14 @@
 package io.pgbaton.connect.node;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 import io.pgbaton.cluster.domain.Epoch;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.domain.ServerInstance;
 import io.pgbaton.cluster.domain.StartToken;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The read-only query by which a server identifies itself. It needs no special privileges. */
 public final class ServerFactsQuery {
@@ -30,7 +30,8 @@ public final class ServerFactsQuery {
                             StartToken.SETTING,
                             Promise.SETTING);
 
-    private static final List<String> COLUMNS = List.of("started", "socket", "start_token", "system", "timeline", "waits", "promised");
+    private static final List<String> COLUMNS =
+            List.of("started", "socket", "start_token", "system", "timeline", "waits", "promised");
 
     private ServerFactsQuery() {}
 
@@ -53,7 +54,11 @@ public final class ServerFactsQuery {
     private static ServerFacts facts(Rows row, String peer) {
         String timeline = row.text(0, "timeline");
         return new ServerFacts(
-                new ServerInstance(row.bigint(0, "started"), row.textOrEmpty(0, "socket"), peer, row.text(0, "start_token")),
+                new ServerInstance(
+                        row.bigint(0, "started"),
+                        row.textOrEmpty(0, "socket"),
+                        peer,
+                        row.text(0, "start_token")),
                 row.text(0, "system"),
                 timeline.isEmpty(),
                 timeline.isEmpty() ? 0 : Integer.parseUnsignedInt(timeline, 16),

@@ -1,7 +1,5 @@
 package io.pgbaton.operations.adoption;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
 import io.pgbaton.cluster.domain.Promise;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -13,7 +11,8 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads {@link NodeFacts} from a node. Changes nothing and takes no lock. */
@@ -84,7 +83,10 @@ public final class NodeFactsReader {
                 promised,
                 facts.get(0, "upstream"),
                 facts.get(0, "address"),
-                Pattern.compile(",").splitAsStream(facts.textOrEmpty(0, "followers")).filter(address -> !address.isEmpty()).collect(Collectors.toUnmodifiableSet()),
+                Pattern.compile(",")
+                        .splitAsStream(facts.textOrEmpty(0, "followers"))
+                        .filter(address -> !address.isEmpty())
+                        .collect(Collectors.toUnmodifiableSet()),
                 facts.isTrue(0, "schema"),
                 lacking(grants, facts),
                 facts.isTrue(0, "rewindable"));

@@ -1,7 +1,6 @@
 package io.pgbaton.operations.adoption;
 
 import io.pgbaton.cluster.domain.Epoch;
-import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.Marker;
 import io.pgbaton.cluster.domain.StandbyNames;
 import io.pgbaton.cluster.spec.ClusterSpec;
@@ -50,8 +49,6 @@ final class NodeRecordsReader {
         return epoch == null
                 ? Marker.NONE
                 : new Marker(
-                        new Epoch(Long.parseLong(epoch)),
-                        rows.text(0, "node"),
-                        rows.lsn(0, "lsn"));
+                        new Epoch(Long.parseLong(epoch)), rows.text(0, "node"), rows.lsn(0, "lsn"));
     }
 }

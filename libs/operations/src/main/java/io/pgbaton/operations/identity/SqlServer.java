@@ -1,6 +1,5 @@
 package io.pgbaton.operations.identity;
 
-import io.pgbaton.cluster.domain.Lsn;
 import io.pgbaton.cluster.domain.ServerFacts;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
@@ -66,8 +65,7 @@ final class SqlServer implements Server {
                 row.lsn(0, "position"),
                 timeline == null
                         ? null
-                        : new Replication.Receiver(
-                                Integer.parseInt(timeline), row.text(0, "slot")),
+                        : new Replication.Receiver(Integer.parseInt(timeline), row.text(0, "slot")),
                 names(row.get(0, "slots")),
                 names(row.get(0, "senders")));
     }

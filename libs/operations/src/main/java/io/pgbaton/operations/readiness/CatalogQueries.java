@@ -5,7 +5,6 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

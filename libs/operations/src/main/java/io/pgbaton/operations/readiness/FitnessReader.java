@@ -146,7 +146,9 @@ public final class FitnessReader {
                         : nonNullValues(
                                 session.query(WEAK.formatted(Sql.literals(silent)), patience),
                                 "who"),
-                about.isTrue(0, "standby") ? List.of() : AsynchronousSubscription.read(session, patience),
+                about.isTrue(0, "standby")
+                        ? List.of()
+                        : AsynchronousSubscription.read(session, patience),
                 logins,
                 new WalRetentionReader(patience).read(session),
                 new HeadroomReader(patience).read(session),

@@ -122,7 +122,9 @@ public final class RowComparison {
         List<String> tables = rows.firstColumn();
         if (!tables.isEmpty()) {
             List<String> shapes =
-                    IntStream.range(0, rows.size()).mapToObj(row -> rows.text(row, "shape")).toList();
+                    IntStream.range(0, rows.size())
+                            .mapToObj(row -> rows.text(row, "shape"))
+                            .toList();
             serving.ask(database, "select pgbaton_upgrade.forget(%s)".formatted(texts(tables)));
             side.ask(
                     database,
@@ -215,7 +217,8 @@ public final class RowComparison {
             SchemaChanges.Question serving, SchemaChanges.Question follower, String database)
             throws NodeException {
         List<Doubt> doubts = new ArrayList<>(unverifiedTables(serving, database));
-        follower.ask(database, RESHAPED).firstColumn()
+        follower.ask(database, RESHAPED)
+                .firstColumn()
                 .forEach(table -> doubts.add(new Doubt(table, false, null)));
         return doubts;
     }

@@ -107,7 +107,7 @@ record SchemaChanges(
         Map<String, String> sums = new TreeMap<>();
         List<String> names = rows.firstColumn();
         for (int row = 0; row < rows.size(); row++) {
-sums.put(names.get(row), rows.textOrEmpty(row, rows.columns().getLast()));
+            sums.put(names.get(row), rows.textOrEmpty(row, rows.columns().getLast()));
         }
         return sums;
     }
@@ -156,17 +156,17 @@ sums.put(names.get(row), rows.textOrEmpty(row, rows.columns().getLast()));
                 new TreeSet<>(
                         side.ask(
                                         ControlSession.DATABASE,
-                                        "select who from pgbaton_upgrade.let_in()").firstColumn());
+                                        "select who from pgbaton_upgrade.let_in()")
+                                .firstColumn());
         String clients = side.ask(ControlSession.DATABASE, "show max_connections").singleText();
-        return new SchemaChanges(
-                sums, leftOut, written, letIn, Integer.parseInt(clients));
+        return new SchemaChanges(sums, leftOut, written, letIn, Integer.parseInt(clients));
     }
 
     private static List<String> names(Question side, String database, String function)
             throws NodeException {
-        return side.ask(
-                                database,
-                                "select name from pgbaton_upgrade.%s()".formatted(function)).firstColumn()
+        return side
+                .ask(database, "select name from pgbaton_upgrade.%s()".formatted(function))
+                .firstColumn()
                 .stream()
                 .map(name -> qualifyWithDatabase(database, name))
                 .toList();

@@ -11,7 +11,6 @@ import io.pgbaton.connect.node.Sql;
 import io.pgbaton.connect.node.StepGuard;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,8 +87,8 @@ public final class SideDatabases implements AutoCloseable {
             first.query(TERMINATE_OTHER_SESSIONS, timeout);
             Rows databases = first.query(DATABASES, timeout);
             for (int row = 0; row < databases.size(); row++) {
-String database = databases.text(row, "datname");
-side.oids.put(database, databases.text(row, "oid"));
+                String database = databases.text(row, "datname");
+                side.oids.put(database, databases.text(row, "oid"));
                 if (database.equals(ControlSession.DATABASE)) {
                     continue;
                 }

@@ -1,6 +1,5 @@
 package io.pgbaton.operations.upgrade;
 
-import java.util.Objects;
 import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.NodeException;
@@ -8,6 +7,7 @@ import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Sql;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Prepares the data on the inactive side of a major upgrade for clients: sequences, indexes and
@@ -57,11 +57,7 @@ public final class SideMaintenance {
                             + ")";
             for (String index : side.ask(database, indexes).firstColumn()) {
                 side.session(database)
-                        .query(
-                                "select pgbaton_upgrade.reindex("
-                                        + Sql.literal(index)
-                                        + ")",
-                                LONG);
+                        .query("select pgbaton_upgrade.reindex(" + Sql.literal(index) + ")", LONG);
             }
         }
     }

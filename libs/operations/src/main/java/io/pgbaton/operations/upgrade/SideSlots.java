@@ -75,7 +75,9 @@ public record SideSlots(List<Slot> slots, String held) {
                 ask(dialer, serving, order.publisher(), ControlSession.DATABASE, query, timeout);
         return new SideSlots(
                 IntStream.range(0, rows.values().size()).mapToObj(row -> slot(rows, row)).toList(),
-                rows.isEmpty() ? "nothing" : Objects.requireNonNullElse(rows.get(0, "held"), "nothing"));
+                rows.isEmpty()
+                        ? "nothing"
+                        : Objects.requireNonNullElse(rows.get(0, "held"), "nothing"));
     }
 
     private static Slot slot(Rows rows, int row) {

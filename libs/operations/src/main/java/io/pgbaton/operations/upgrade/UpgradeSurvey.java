@@ -5,7 +5,6 @@ import io.pgbaton.connect.node.ControlSession;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.connect.node.NodeDialer;
 import io.pgbaton.connect.node.NodeException;
-import io.pgbaton.connect.node.Rows;
 import io.pgbaton.connect.node.Session;
 import io.pgbaton.operations.upgrade.UpgradePrecheck.Scope;
 import java.time.Duration;
@@ -57,13 +56,12 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
         String system;
         try (Session session = open(dialer, spec, primary, ControlSession.DATABASE, timeout)) {
             version =
-                    session.query("select current_setting('server_version')", timeout)
-                                    .singleText();
+                    session.query("select current_setting('server_version')", timeout).singleText();
             system =
                     session.query(
-                                            "select system_identifier::text from pg_control_system()",
-                                            timeout)
-                                    .singleText();
+                                    "select system_identifier::text from pg_control_system()",
+                                    timeout)
+                            .singleText();
             databases = session.query(DATABASES, timeout).firstColumn();
             templates = session.query(Templates.DATABASES, timeout).firstColumn();
             for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {

@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Parses the responses of PgBouncer's admin console. Tested with PgBouncer 1.24.1. */
 final class ConsoleAnswers {

@@ -1,0 +1,8 @@
+package io.pgbaton.http;
+
+import io.pgbaton.cluster.text.RepeatedExceptions;
+import io.quarkus.logging.LoggingFilter;
+
+/** Registers the filter that {@code quarkus.log.console.filter} names. */
+@LoggingFilter(name = "repeated-exceptions")
+public final class LogFilter extends RepeatedExceptions {}
