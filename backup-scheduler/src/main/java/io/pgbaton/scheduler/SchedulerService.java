@@ -136,11 +136,11 @@ public class SchedulerService {
                 opened,
                 config.instance(),
                 address,
-                fence -> context(cluster, opened, fence),
+                leaderGuard -> context(cluster, opened, leaderGuard),
                 () -> views.view(cluster));
     }
 
-    private BackupContext context(String cluster, Store opened, LeaderGuard fence) {
+    private BackupContext context(String cluster, Store opened, LeaderGuard leaderGuard) {
         Consumer<Event> publish = Objects.requireNonNull(publisher);
         ClusterFeed views = Objects.requireNonNull(feed);
         return new BackupContext(
@@ -148,7 +148,7 @@ public class SchedulerService {
                 opened,
                 new IdentifyingDialer(
                         dialer, () -> views.view(cluster).map(ClusterView::servers).orElse(null)),
-                new AlertBoard(opened, cluster, fence, publish),
+                new AlertBoard(opened, cluster, leaderGuard, publish),
                 publish,
                 config.drill().folder(),
                 config.immediateFirstBackup(),

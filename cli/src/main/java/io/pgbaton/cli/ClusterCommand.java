@@ -10,27 +10,27 @@ import java.util.concurrent.Callable;
  */
 public abstract class ClusterCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    protected ClusterCommand(Pgbaton top) {
-        this.top = top;
+    protected ClusterCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public final Integer call() {
         check();
-        try (Store store = top.store()) {
-            return run(store, top.cluster(store));
+        try (Store store = root.store()) {
+            return run(store, root.cluster(store));
         }
     }
 
     protected final Pgbaton top() {
-        return top;
+        return root;
     }
 
     /** Returns the current time of the clock that timestamps requests. */
     protected final Instant now() {
-        return top.external().clock().instant();
+        return root.external().clock().instant();
     }
 
     /**

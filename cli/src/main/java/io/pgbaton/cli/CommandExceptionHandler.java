@@ -14,16 +14,16 @@ import picocli.CommandLine;
  */
 final class CommandExceptionHandler implements CommandLine.IExecutionExceptionHandler {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    CommandExceptionHandler(Pgbaton top) {
-        this.top = top;
+    CommandExceptionHandler(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public int handleExecutionException(
             Exception e, CommandLine commandLine, CommandLine.ParseResult parsed) {
-        String said =
+        String output =
                 switch (e) {
                     case CommandException t -> "pgbaton: " + t.getMessage();
                     case RequestFailedException o -> "pgbaton: " + o.getMessage();
@@ -39,7 +39,7 @@ final class CommandExceptionHandler implements CommandLine.IExecutionExceptionHa
                     case StoreAccessDenied r -> "pgbaton: etcd: " + r.getMessage();
                     case StoreUnavailable s ->
                             "pgbaton: etcd has no quorum or is unreachable at "
-                                    + String.join(",", top.etcd())
+                                    + String.join(",", root.etcd())
                                     + ": pgbaton cannot fail over and demotes no primary; start the etcd members, or"
                                     + " correct --etcd (use https:// if they use TLS)";
                     default ->
@@ -47,9 +47,9 @@ final class CommandExceptionHandler implements CommandLine.IExecutionExceptionHa
                                     + e
                                     + "; run the command again with --verbose and report the output";
                 };
-        top.err().println(said);
-        if (top.verbose()) {
-            e.printStackTrace(top.err());
+        root.err().println(output);
+        if (root.verbose()) {
+            e.printStackTrace(root.err());
         }
         return e instanceof UsageException
                 ? CommandLine.ExitCode.USAGE

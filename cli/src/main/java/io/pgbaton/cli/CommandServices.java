@@ -61,7 +61,7 @@ public interface CommandServices {
     boolean isInteractive();
 
     /** Queries the servers for the replication status of the inactive side of a major upgrade. */
-    InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order);
+    InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade upgrade);
 
     /** Runs work with a dialer that logs in with a user-supplied connection string. */
     <T> T withDialer(Function<NodeDialer, T> work);

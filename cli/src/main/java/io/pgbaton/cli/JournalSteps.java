@@ -22,17 +22,17 @@ public final class JournalSteps {
                     "sealing-journaled", "progress recorded in etcd",
                     "mark", "test commit written on the new primary");
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private int printed;
 
-    public JournalSteps(Pgbaton top) {
-        this.top = top;
+    public JournalSteps(Pgbaton root) {
+        this.root = root;
     }
 
     /** Prints the results of the pre-flight checks. */
     public void printChecks(List<SwitchoverReport.Check> checks) {
         for (SwitchoverReport.Check check : checks) {
-            top.out()
+            root.out()
                     .println(
                             "  %-3s %-10s %s"
                                     .formatted(
@@ -40,18 +40,18 @@ public final class JournalSteps {
                                             check.name(),
                                             check.detail()));
         }
-        top.out().flush();
+        root.out().flush();
     }
 
     /**
      * Prints the steps that were added since the previous call. Prints nothing with {@code --json}.
      */
     public void printNewSteps(Journal journal) {
-        if (top.json() || journal.steps().size() <= printed) {
+        if (root.json() || journal.steps().size() <= printed) {
             return;
         }
         for (Journal.Step step : journal.steps().subList(printed, journal.steps().size())) {
-            top.out()
+            root.out()
                     .println(
                             String.format(
                                     Locale.ROOT,
@@ -60,7 +60,7 @@ public final class JournalSteps {
                                     describe(step)));
         }
         printed = journal.steps().size();
-        top.out().flush();
+        root.out().flush();
     }
 
     private static String describe(Journal.Step step) {

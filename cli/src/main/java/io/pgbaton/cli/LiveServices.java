@@ -32,7 +32,7 @@ final class LiveServices implements CommandServices {
      * Longer etcd timeouts than the services use, because this process has just started and has yet
      * to load its classes.
      */
-    private static final EtcdTimings PATIENT =
+    private static final EtcdTimings ETCD_TIMINGS =
             new EtcdTimings(
                     Duration.ofSeconds(3),
                     Duration.ofMillis(700),
@@ -49,7 +49,7 @@ final class LiveServices implements CommandServices {
 
     @Override
     public Store store(List<String> endpoints, EtcdAccess access) {
-        return EtcdStore.connect(endpoints, access, PATIENT);
+        return EtcdStore.connect(endpoints, access, ETCD_TIMINGS);
     }
 
     @Override
@@ -89,8 +89,8 @@ final class LiveServices implements CommandServices {
     }
 
     @Override
-    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order) {
-        return NodeQueries.queryInactiveSide(serving, order);
+    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade upgrade) {
+        return NodeQueries.queryInactiveSide(serving, upgrade);
     }
 
     @Override

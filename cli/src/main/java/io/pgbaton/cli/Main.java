@@ -81,15 +81,15 @@ public final class Main {
      */
     static CommandLine commandLine(
             CommandServices external, PrintWriter out, PrintWriter err, String... words) {
-        Pgbaton top = new Pgbaton(external, out, err);
-        Map<String, Supplier<Object>> commands = commands(top);
+        Pgbaton root = new Pgbaton(external, out, err);
+        Map<String, Supplier<Object>> commands = commands(root);
         Set<String> named = new LinkedHashSet<>(commands.keySet());
         named.retainAll(Arrays.asList(words));
         boolean all =
                 named.isEmpty()
                         || named.contains("completion")
                         || !Collections.disjoint(HELP, Arrays.asList(words));
-        CommandLine line = new CommandLine(top);
+        CommandLine line = new CommandLine(root);
         commands.forEach(
                 (name, command) -> {
                     if (all || named.contains(name)) {
@@ -106,38 +106,38 @@ public final class Main {
                 .registerConverter(java.time.Instant.class, by(TimestampParser::read))
                 .registerConverter(SinceOption.class, by(SinceOption::read))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionStrategy(parsed -> execute(top, parsed))
-                .setExecutionExceptionHandler(new CommandExceptionHandler(top))
+                .setExecutionStrategy(parsed -> execute(root, parsed))
+                .setExecutionExceptionHandler(new CommandExceptionHandler(root))
                 .setParameterExceptionHandler(Main::usage);
     }
 
-    private static Map<String, Supplier<Object>> commands(Pgbaton top) {
+    private static Map<String, Supplier<Object>> commands(Pgbaton root) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("check", () -> new CheckCommand(top));
-        commands.put("status", () -> new StatusCommand(top));
-        commands.put("events", () -> new EventsCommand(top));
-        commands.put("apply", () -> new ApplyCommand(top));
-        commands.put("history", () -> new HistoryCommand(top));
-        commands.put("audit", () -> new AuditCommand(top));
-        commands.put("report", () -> new ReportCommand(top));
-        commands.put("switchover", () -> new SwitchoverCommand(top));
-        commands.put("failover", () -> new FailoverCommand(top));
-        commands.put("restart", () -> new RestartCommand(top));
-        commands.put("hold", () -> new HoldCommand(top));
-        commands.put("release", () -> new ReleaseCommand(top));
-        commands.put("backup", () -> BackupCommand.withSubcommands(top));
-        commands.put("drill", () -> DrillCommand.withSubcommands(top));
-        commands.put("restore", () -> new RestoreCommand(top));
-        commands.put("pod-report", () -> new PodReportCommand(top));
-        commands.put("pod-restore", () -> new PodRestoreCommand(top));
-        commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(top));
-        commands.put("migrate", () -> MigrateCommand.withSubcommands(top));
-        commands.put("site", () -> SiteCommand.withSubcommands(top));
-        commands.put("receivers", () -> ReceiversCommand.line(top));
-        commands.put("tokens", () -> TokensCommand.withSubcommands(top));
-        commands.put("keys", () -> KeysCommand.withSubcommands(top));
-        commands.put("cluster", () -> ClusterGroupCommand.withSubcommands(top));
-        commands.put("node", () -> NodeCommand.withSubcommands(top));
+        commands.put("check", () -> new CheckCommand(root));
+        commands.put("status", () -> new StatusCommand(root));
+        commands.put("events", () -> new EventsCommand(root));
+        commands.put("apply", () -> new ApplyCommand(root));
+        commands.put("history", () -> new HistoryCommand(root));
+        commands.put("audit", () -> new AuditCommand(root));
+        commands.put("report", () -> new ReportCommand(root));
+        commands.put("switchover", () -> new SwitchoverCommand(root));
+        commands.put("failover", () -> new FailoverCommand(root));
+        commands.put("restart", () -> new RestartCommand(root));
+        commands.put("hold", () -> new HoldCommand(root));
+        commands.put("release", () -> new ReleaseCommand(root));
+        commands.put("backup", () -> BackupCommand.withSubcommands(root));
+        commands.put("drill", () -> DrillCommand.withSubcommands(root));
+        commands.put("restore", () -> new RestoreCommand(root));
+        commands.put("pod-report", () -> new PodReportCommand(root));
+        commands.put("pod-restore", () -> new PodRestoreCommand(root));
+        commands.put("major-upgrade", () -> MajorUpgradeCommand.withSubcommands(root));
+        commands.put("migrate", () -> MigrateCommand.withSubcommands(root));
+        commands.put("site", () -> SiteCommand.withSubcommands(root));
+        commands.put("receivers", () -> ReceiversCommand.line(root));
+        commands.put("tokens", () -> TokensCommand.withSubcommands(root));
+        commands.put("keys", () -> KeysCommand.withSubcommands(root));
+        commands.put("cluster", () -> ClusterGroupCommand.withSubcommands(root));
+        commands.put("node", () -> NodeCommand.withSubcommands(root));
         commands.put("options", () -> new OptionsCommand());
         commands.put("completion", () -> new CompletionCommand());
         return commands;
@@ -166,10 +166,10 @@ public final class Main {
      * Runs the parsed command. Rejects {@code pgbaton -h db1 check}, which would otherwise print
      * the help and exit with 0, the status that means that the check found no problem.
      */
-    private static int execute(Pgbaton top, CommandLine.ParseResult parsed) {
+    private static int execute(Pgbaton root, CommandLine.ParseResult parsed) {
         for (CommandLine.ParseResult level = parsed; level != null; level = level.subcommand()) {
             if (level.hasMatchedOption("--etcd")) {
-                top.preferEtcd();
+                root.preferEtcd();
             }
         }
         CommandLine.ParseResult command = parsed.subcommand();

@@ -32,7 +32,7 @@ public final class NodeQueries {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** The timeout for catalog queries, which are slow in databases with very many tables. */
-    private static final Duration LONG_LOOK = Duration.ofSeconds(60);
+    private static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(60);
 
     private NodeQueries() {}
 
@@ -101,7 +101,7 @@ public final class NodeQueries {
     public static UpgradeSurvey runUpgradePrechecks(ClusterSpec spec, String primary) {
         return answered(
                 primary,
-                dialer -> UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
+                dialer -> UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), CATALOG_TIMEOUT));
     }
 
     /**
@@ -113,12 +113,12 @@ public final class NodeQueries {
                 primary,
                 dialer ->
                         UpgradeSurvey.grantScript(
-                                dialer, spec, spec.nodeOrThrow(primary), LONG_LOOK));
+                                dialer, spec, spec.nodeOrThrow(primary), CATALOG_TIMEOUT));
     }
 
     /** Returns the replication status of the inactive side of a major upgrade. */
-    static InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order) {
-        return ask(dialer -> InactiveSideStatus.of(dialer, serving, order, TIMEOUT));
+    static InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade upgrade) {
+        return ask(dialer -> InactiveSideStatus.of(dialer, serving, upgrade, TIMEOUT));
     }
 
     /** A query that fails the command if the node does not respond. */

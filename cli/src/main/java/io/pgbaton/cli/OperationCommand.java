@@ -13,38 +13,38 @@ import java.util.concurrent.Callable;
 /** A command that works both directly on etcd and through a gateway, with the same output. */
 public abstract class OperationCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    protected OperationCommand(Pgbaton top) {
-        this.top = top;
+    protected OperationCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public final Integer call() {
         check();
-        Optional<GatewayClient> selected = top.gateway();
+        Optional<GatewayClient> selected = root.gateway();
         if (selected.isPresent()) {
             try (GatewayClient gateway = selected.get()) {
                 return run(new GatewayOperations(gateway, cluster(gateway)));
             }
         }
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             return run(store, cluster(store));
         }
     }
 
     protected final Pgbaton top() {
-        return top;
+        return root;
     }
 
     /** Returns the current time of the clock that timestamps requests. */
     protected final Instant now() {
-        return top.external().clock().instant();
+        return root.external().clock().instant();
     }
 
     /** Returns a helper that requests operations and waits for them. */
     protected final OperationWait waiting(ClusterOperations operations) {
-        return new OperationWait(operations, this::now, top.external()::sleep);
+        return new OperationWait(operations, this::now, root.external()::sleep);
     }
 
     /**
@@ -56,12 +56,12 @@ public abstract class OperationCommand implements Callable<Integer> {
 
     /** Returns the cluster to work on through a gateway. */
     protected String cluster(GatewayClient gateway) {
-        return gateway.cluster(top.namedCluster());
+        return gateway.cluster(root.namedCluster());
     }
 
     /** Returns the cluster to work on in etcd. */
     protected String cluster(Store store) {
-        return top.cluster(store);
+        return root.cluster(store);
     }
 
     /** Runs the command directly on etcd, and returns the exit status. */

@@ -12,21 +12,21 @@ public final class Progress {
 
     private static final int WIDTH = 40;
 
-    private final Pgbaton top;
-    private @Nullable String told;
+    private final Pgbaton root;
+    private @Nullable String reported;
     private String bar = "";
 
-    public Progress(Pgbaton top) {
-        this.top = top;
+    public Progress(Pgbaton root) {
+        this.root = root;
     }
 
     /** Prints the current step, unless it is the same as the previous one. */
-    public void printStep(String doing) {
-        if (!top.json() && !doing.equals(told)) {
-            told = doing;
+    public void printStep(String activity) {
+        if (!root.json() && !activity.equals(reported)) {
+            reported = activity;
             draw("");
-            top.out().println("  " + doing);
-            top.out().flush();
+            root.out().println("  " + activity);
+            root.out().flush();
         }
     }
 
@@ -36,7 +36,7 @@ public final class Progress {
      * @param done the percentage completed, or empty if unknown; called only if a bar is shown
      */
     public void updatePercent(Supplier<Optional<Integer>> done) {
-        if (!top.json() && top.external().isInteractive()) {
+        if (!root.json() && root.external().isInteractive()) {
             draw(done.get().map(Progress::bar).orElse(""));
         }
     }
@@ -50,8 +50,8 @@ public final class Progress {
     private void draw(String next) {
         if (!next.equals(bar)) {
             String blank = next.isEmpty() ? "\r" + " ".repeat(bar.length()) : "";
-            top.out().print(blank + "\r" + next);
-            top.out().flush();
+            root.out().print(blank + "\r" + next);
+            root.out().flush();
             bar = next;
         }
     }

@@ -22,8 +22,8 @@ public final class TypedConfirmation {
      * @throws CommandException if the name is wrong, or there is neither a terminal nor {@code
      *     --confirm}
      */
-    public void require(Pgbaton top, String cluster) {
-        require(top, confirm, "cluster", cluster);
+    public void require(Pgbaton root, String cluster) {
+        require(root, confirm, "cluster", cluster);
     }
 
     /**
@@ -34,11 +34,11 @@ public final class TypedConfirmation {
      * @throws CommandException if the name is wrong, or there is neither a terminal nor {@code
      *     --confirm}
      */
-    public static void require(Pgbaton top, @Nullable String given, String of, String name) {
+    public static void require(Pgbaton root, @Nullable String given, String of, String name) {
         String typed =
                 given != null
                         ? given
-                        : top.external()
+                        : root.external()
                                 .prompt("Type the " + of + "'s name to continue: ")
                                 .orElseThrow(
                                         () ->

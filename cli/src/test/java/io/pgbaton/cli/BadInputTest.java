@@ -93,13 +93,13 @@ class BadInputTest {
                 "receivers remove | Missing required parameter: 'NAME'",
                 "node prepare --node pg1 | Missing required option: '--data=DIRECTORY'"
             })
-    void shouldReportAUsageError(String line, String told) {
+    void shouldReportAUsageError(String line, String reported) {
         // When
         int exit = console.run(words(line));
 
         // Then
         assertThat(exit).isEqualTo(2);
-        assertThat(console.err()).startsWith("pgbaton: ").contains(told).endsWith(" --help\n");
+        assertThat(console.err()).startsWith("pgbaton: ").contains(reported).endsWith(" --help\n");
         assertThat(console.err().lines()).hasSize(1);
         assertThat(console.out()).isEmpty();
     }
@@ -120,13 +120,13 @@ class BadInputTest {
         "history 7, 'cluster orders has no epoch 7; to list the epochs, run: pgbaton history'",
         "apply -f /, / cannot be read (it is a directory)"
     })
-    void shouldFailWithAOneLineError(String line, String told) {
+    void shouldFailWithAOneLineError(String line, String reported) {
         // When
         int exit = console.run(words(line));
 
         // Then
         assertThat(exit).isEqualTo(1);
-        assertThat(console.err()).startsWith("pgbaton: ").contains(told);
+        assertThat(console.err()).startsWith("pgbaton: ").contains(reported);
         assertThat(console.err().lines()).hasSize(1);
         assertThat(console.store.list(Key.clustersPrefix()).entries()).hasSize(1);
     }

@@ -130,7 +130,7 @@ public final class CommandConsole implements CommandServices {
     }
 
     @Override
-    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade order) {
+    public InactiveSideStatus queryInactiveSide(ClusterSpec serving, MajorUpgrade upgrade) {
         return sides;
     }
 

@@ -72,9 +72,9 @@ class JsonTest {
     }
 
     @Test
-    void shouldPrintWhatApplyDid(@TempDir Path folder) throws IOException {
+    void shouldPrintWhatApplyDid(@TempDir Path directory) throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("cluster.yaml"), Samples.YAML);
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), Samples.YAML);
         console.whileWaiting = () -> console.store.put(Key.topology("orders"), Samples.topology());
 
         // When

@@ -71,7 +71,7 @@ public class GatewayService {
     private @Nullable ClusterMetrics metrics;
     private @Nullable PageFeed page;
     private @Nullable SenderElection alertSender;
-    private @Nullable EtcdOutageAlerts storeAlarm;
+    private @Nullable EtcdOutageAlerts etcdAlerts;
     private @Nullable HttpPost http;
 
     GatewayService(
@@ -115,7 +115,7 @@ public class GatewayService {
         mirrored.onChange(ReceiverKeys.testNotificationsPrefix(), sender::signalChange);
         EtcdOutageAlerts alarm = new EtcdOutageAlerts(mirrored, post, clock);
         alertSender = sender;
-        storeAlarm = alarm;
+        etcdAlerts = alarm;
         http = post;
         mirror = mirrored;
         LagHistory history = new LagHistory(statuses::statuses);
@@ -144,7 +144,7 @@ public class GatewayService {
     void stop(@Observes ShutdownEvent event) throws Exception {
         for (AutoCloseable part :
                 new @Nullable AutoCloseable[] {
-                    lag, metrics, alertSender, storeAlarm, http, mirror, store
+                    lag, metrics, alertSender, etcdAlerts, http, mirror, store
                 }) {
             if (part != null) {
                 part.close();

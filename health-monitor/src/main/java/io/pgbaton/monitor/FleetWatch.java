@@ -34,7 +34,7 @@ final class FleetWatch implements AutoCloseable {
                 .setDecider(view.name(), decider == null ? null : decider.value().id());
         reconcile(WatchPlan.of(view));
         if (view.spec() == null) {
-            context.measures().removeCluster(view.name());
+            context.metrics().removeCluster(view.name());
         }
     }
 

@@ -57,10 +57,10 @@ class HealthChecks {
     @Wellness
     HealthCheck asked() {
         return () -> {
-            var troubles = monitor.unprobedNodes();
+            var problems = monitor.unprobedNodes();
             var response =
-                    HealthCheckResponse.named("nodes can be asked").status(troubles.isEmpty());
-            troubles.forEach(response::withData);
+                    HealthCheckResponse.named("nodes can be asked").status(problems.isEmpty());
+            problems.forEach(response::withData);
             return response.build();
         };
     }

@@ -35,7 +35,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
                         context.dialer(),
                         context.settings().vantage(),
                         WatchSettings.COMMIT_TIMEOUT);
-        this.cadence = Cadence.shared(WatchSettings.SLOW);
+        this.cadence = Cadence.shared(WatchSettings.HEARTBEAT_INTERVAL);
         this.task = new PeriodicTask("heartbeat " + cluster, context.clock(), this);
     }
 
@@ -108,7 +108,7 @@ final class HeartbeatWatch implements PeriodicTask.Step, AutoCloseable {
         }
         long ended = context.clock().nanos();
         run = HeartbeatRun.after(before, node, to.epoch().number(), result, sent, ended);
-        context.measures().recordHeartbeat(cluster, node, result.label(), ended - sent);
+        context.metrics().recordHeartbeat(cluster, node, result.label(), ended - sent);
         String known = before == null ? HeartbeatResult.COMMITTED.label() : before.last().label();
         if (!result.label().equals(known)) {
             LOG.infof(

@@ -67,7 +67,8 @@ final class LoginWatch implements PeriodicTask.Step, AutoCloseable {
     private boolean isDue(HeartbeatTarget to) {
         LoginRun known = currentRun(to.address().node());
         return known == null
-                || !known.run().answeredWithin(WatchSettings.CALM_LOGINS, context.clock().nanos());
+                || !known.run()
+                        .answeredWithin(WatchSettings.LOGIN_INTERVAL, context.clock().nanos());
     }
 
     private void logIn(HeartbeatTarget to) {

@@ -36,7 +36,7 @@ class MonitorService {
     private static final Logger LOG = Logger.getLogger(MonitorService.class);
 
     /** The maximum time for which a long-polling request waits for a changed observation. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
     private final MonitorConfig config;
     private final boolean https;
@@ -129,7 +129,7 @@ class MonitorService {
      * @param known the {@code news} counter from the caller's previous response
      */
     CompletionStage<Void> whenChanged(long known) {
-        return observations.newsSignal().whenChanged(known, LONGEST_WAIT);
+        return observations.newsSignal().whenChanged(known, MAX_WAIT);
     }
 
     /**

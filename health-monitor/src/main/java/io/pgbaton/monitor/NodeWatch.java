@@ -150,7 +150,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
         long stalled = context.clock().stalledNanos() - stalledBefore;
         stalledBefore += stalled;
         return switch (result) {
-            case ProbeResult.NotProbed(String trouble) -> handleSkippedProbe(trouble, ended);
+            case ProbeResult.NotProbed(String problem) -> handleSkippedProbe(problem, ended);
             case ProbeResult.Unchanged(Duration latency) ->
                     confirm(kind == NodeObserver.Kind.PING ? read : null, latency, ended);
             case ProbeResult.Evidence evidence when isSpoiledByStall(evidence) -> endRun(ended);
@@ -207,7 +207,7 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     private boolean mayPing(long now) {
         HeartbeatRun heartbeat = neighbours.heartbeat(name());
         LoginRun logins = neighbours.logins(name());
-        boolean late = heartbeat != null && heartbeat.isLate(WatchSettings.SLOW, now);
+        boolean late = heartbeat != null && heartbeat.isLate(WatchSettings.HEARTBEAT_INTERVAL, now);
         if (late && !wasHeartbeatLate && wasIdle) {
             probeOtherNodes();
         }
@@ -237,12 +237,12 @@ final class NodeWatch implements PeriodicTask.Step, AutoCloseable {
     }
 
     /** Handles a probe that could not be attempted. */
-    private long handleSkippedProbe(String trouble, long ended) {
-        if (context.observations().notAsked(cluster, name(), trouble)) {
+    private long handleSkippedProbe(String problem, long ended) {
+        if (context.observations().notAsked(cluster, name(), problem)) {
             LOG.errorf(
                     "cannot probe the node, so this vantage cannot confirm its failure cluster=%s node=%s"
                             + " detail=%s",
-                    cluster, name(), trouble);
+                    cluster, name(), problem);
         }
         return endRun(ended);
     }

@@ -95,17 +95,17 @@ final class Observations {
      *
      * @return whether the reason differs from the one recorded before
      */
-    boolean notAsked(String cluster, String node, String trouble) {
+    boolean notAsked(String cluster, String node, String problem) {
         Subject subject = new Subject(cluster, node);
         nodes.remove(subject);
-        return !trouble.equals(notAsked.put(subject, trouble));
+        return !problem.equals(notAsked.put(subject, problem));
     }
 
     /** Returns the reason for each node that cannot be probed, keyed by {@code cluster/node}. */
     SortedMap<String, String> notAsked() {
-        SortedMap<String, String> troubles = new TreeMap<>();
-        notAsked.forEach((s, trouble) -> troubles.put(s.cluster() + "/" + s.name(), trouble));
-        return troubles;
+        SortedMap<String, String> problems = new TreeMap<>();
+        notAsked.forEach((s, problem) -> problems.put(s.cluster() + "/" + s.name(), problem));
+        return problems;
     }
 
     /** Stores a pool's observation and returns the previous one, or null if there was none. */

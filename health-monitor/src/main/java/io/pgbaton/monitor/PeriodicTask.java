@@ -12,7 +12,7 @@ import org.jboss.logging.Logger;
 final class PeriodicTask implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PeriodicTask.class);
-    private static final long AFTER_FAILURE = 1_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
 
     private final Clock clock;
     private final Step step;
@@ -74,7 +74,7 @@ final class PeriodicTask implements AutoCloseable {
             return step.run();
         } catch (RuntimeException e) {
             LOG.errorf(e, "periodic task failed thread=%s", thread.getName());
-            return clock.nanos() + AFTER_FAILURE;
+            return clock.nanos() + RETRY_NANOS;
         }
     }
 }

@@ -65,7 +65,7 @@ final class PoolLoginWatch implements PeriodicTask.Step, AutoCloseable {
     public long run() {
         if (!open) {
             logins = logins.interrupted();
-        } else if (logins.isDue(WatchSettings.CALM_POOL_LOGINS, context.clock().nanos())) {
+        } else if (logins.isDue(WatchSettings.POOL_LOGIN_INTERVAL, context.clock().nanos())) {
             logIn();
         }
         OutcomeRun run = logins.run();

@@ -33,7 +33,7 @@ final class PoolWatch implements PeriodicTask.Step, AutoCloseable {
                 target.type() == PoolType.PGBOUNCER
                         ? new PoolLoginWatch(cluster, target, context)
                         : null;
-        this.cadence = Cadence.shared(WatchSettings.SLOW);
+        this.cadence = Cadence.shared(WatchSettings.HEARTBEAT_INTERVAL);
         this.task =
                 new PeriodicTask(
                         "pool " + cluster + "/" + target.admin().node(), context.clock(), this);

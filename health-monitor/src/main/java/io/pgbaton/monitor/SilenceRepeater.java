@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SilenceRepeater implements PeriodicTask.Step {
 
-    private static final Duration EVERY = Duration.ofMillis(400);
+    private static final Duration INTERVAL = Duration.ofMillis(400);
 
     /** The longest gap between two reports that makes repeating them unnecessary. */
-    private static final Duration OFTEN_ENOUGH = Duration.ofMillis(800);
+    private static final Duration MAX_GAP = Duration.ofMillis(800);
 
     private final Clock clock;
     private @Nullable Runnable report;
@@ -25,7 +25,7 @@ final class SilenceRepeater implements PeriodicTask.Step {
     }
 
     static boolean neededWith(WatchSettings settings) {
-        return settings.timeout().plus(settings.interval()).compareTo(OFTEN_ENOUGH) > 0;
+        return settings.timeout().plus(settings.interval()).compareTo(MAX_GAP) > 0;
     }
 
     /** Runs this action periodically from now on. */
@@ -43,7 +43,7 @@ final class SilenceRepeater implements PeriodicTask.Step {
         if (report != null) {
             report.run();
         }
-        return clock.nanos() + EVERY.toNanos();
+        return clock.nanos() + INTERVAL.toNanos();
     }
 
     @Override

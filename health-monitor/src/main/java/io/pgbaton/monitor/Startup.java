@@ -14,16 +14,16 @@ import org.jboss.logging.Logger;
 final class Startup {
 
     private static final Logger LOG = Logger.getLogger(Startup.class);
-    private static final Duration LEAST = Duration.ofMillis(10);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
 
     /**
      * The maximum probe interval. Coordinators fetch an observation up to 500 ms after it was made,
      * and discard it after 1 s.
      */
-    private static final Duration LONGEST_INTERVAL = Duration.ofMillis(400);
+    private static final Duration MAX_INTERVAL = Duration.ofMillis(400);
 
-    private static final Duration SHORTEST_TIMEOUT = Duration.ofMillis(200);
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
     private Startup() {}
 
@@ -54,23 +54,23 @@ final class Startup {
     }
 
     private static Duration interval(Duration given) {
-        if (given.compareTo(LEAST) < 0) {
+        if (given.compareTo(MIN_INTERVAL) < 0) {
             throw new IllegalArgumentException(
                     "pgbaton.probe.interval is %d ms. Set it to between 10ms and 400ms, with the unit; the default is 250ms"
                             .formatted(given.toMillis()));
         }
-        if (given.compareTo(LONGEST_INTERVAL) > 0) {
+        if (given.compareTo(MAX_INTERVAL) > 0) {
             LOG.warnf(
                     "pgbaton.probe.interval is so long that probe results would expire, using a shorter one"
                             + " configured=%dms used=%dms",
-                    given.toMillis(), LONGEST_INTERVAL.toMillis());
-            return LONGEST_INTERVAL;
+                    given.toMillis(), MAX_INTERVAL.toMillis());
+            return MAX_INTERVAL;
         }
         return given;
     }
 
     private static Duration timeout(Duration given) {
-        if (given.compareTo(LEAST) < 0) {
+        if (given.compareTo(MIN_INTERVAL) < 0) {
             throw new IllegalArgumentException(
                     "pgbaton.probe.timeout is %d ms. Set it to between 200ms and 1m, with the unit; the default is 400ms"
                             .formatted(given.toMillis()));
@@ -78,9 +78,7 @@ final class Startup {
         Duration used =
                 Duration.ofMillis(
                         Math.clamp(
-                                given.toMillis(),
-                                SHORTEST_TIMEOUT.toMillis(),
-                                LONGEST_TIMEOUT.toMillis()));
+                                given.toMillis(), MIN_TIMEOUT.toMillis(), MAX_TIMEOUT.toMillis()));
         if (used.toMillis() != given.toMillis()) {
             LOG.warnf(
                     "pgbaton.probe.timeout is outside 200ms to 1m, using the limit configured=%dms used=%dms",

@@ -48,7 +48,7 @@ final class StoreWatch implements PeriodicTask.Step {
                     "etcd quorum status changed quorum=%s reachable=%s unreachable=%s",
                     quorum, health.reachable(), health.unreachable());
         }
-        return clock.nanos() + WatchSettings.SLOW.toNanos();
+        return clock.nanos() + WatchSettings.HEARTBEAT_INTERVAL.toNanos();
     }
 
     @Override

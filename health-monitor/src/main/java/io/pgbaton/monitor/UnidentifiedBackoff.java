@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class UnidentifiedBackoff implements NodeDialer {
 
     private static final Duration FIRST = Duration.ofMillis(250);
-    private static final Duration LONGEST = Duration.ofSeconds(4);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(4);
 
     private final NodeDialer dialer;
     private final Supplier<? extends @Nullable Object> identities;
     private final Predicate<String> isPrimary;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<String, Rejection> rejections = new ConcurrentHashMap<>();
 
     private record Rejection(
@@ -41,17 +41,17 @@ final class UnidentifiedBackoff implements NodeDialer {
 
     /**
      * @param identities supplies the recorded identities; any change of them ends the delay
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     UnidentifiedBackoff(
             NodeDialer dialer,
             Supplier<? extends @Nullable Object> identities,
             Predicate<String> isPrimary,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.isPrimary = isPrimary;
         this.dialer = dialer;
         this.identities = identities;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     @Override
@@ -62,7 +62,7 @@ final class UnidentifiedBackoff implements NodeDialer {
         if (last != null
                 && !isPrimary.test(address.node())
                 && address.equals(last.address())
-                && nanos.getAsLong() - last.until() < 0
+                && nanoTime.getAsLong() - last.until() < 0
                 && Objects.equals(known, last.identities())) {
             throw last.error();
         }
@@ -72,8 +72,8 @@ final class UnidentifiedBackoff implements NodeDialer {
             return session;
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.UNIDENTIFIED) {
-                Backoff backoff = last == null ? new Backoff(FIRST, LONGEST) : last.backoff();
-                long until = nanos.getAsLong() + backoff.next().toNanos();
+                Backoff backoff = last == null ? new Backoff(FIRST, MAX_DELAY) : last.backoff();
+                long until = nanoTime.getAsLong() + backoff.next().toNanos();
                 rejections.put(address.node(), new Rejection(address, e, known, until, backoff));
             } else {
                 rejections.remove(address.node());

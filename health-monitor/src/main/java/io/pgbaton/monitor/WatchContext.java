@@ -25,7 +25,7 @@ record WatchContext(
         Background background,
         Observations observations,
         ExternalServices.Publisher publisher,
-        MonitorMetrics measures) {
+        MonitorMetrics metrics) {
 
     /** Returns this context with a dialer that accepts identified servers only. */
     WatchContext withIdentityCheck(Supplier<@Nullable KnownServers> servers) {
@@ -40,7 +40,7 @@ record WatchContext(
                 background,
                 observations,
                 publisher,
-                measures);
+                metrics);
     }
 
     private static boolean isPrimary(@Nullable KnownServers known, String node) {
@@ -50,7 +50,7 @@ record WatchContext(
     /** Publishes the result of a probe, and records it in the metrics. */
     void report(NodeObserved seen, Duration decisive) {
         publish(seen, decisive);
-        measures.recordProbe(seen);
+        metrics.recordProbe(seen);
     }
 
     /**
@@ -79,7 +79,7 @@ record WatchContext(
         } else {
             publishUnchanged(seen, "pool " + seen.pool());
         }
-        measures.poolChecked(seen);
+        metrics.poolChecked(seen);
     }
 
     /**

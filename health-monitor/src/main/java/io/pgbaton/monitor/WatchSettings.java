@@ -15,13 +15,13 @@ import java.time.Duration;
 record WatchSettings(String vantage, String instance, Duration interval, Duration timeout) {
 
     /** The interval between heartbeats, and between checks of a pool. */
-    static final Duration SLOW = Duration.ofSeconds(1);
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
     /** The interval between test logins to a primary or through a pool while they fail. */
     static final Duration LOGINS = Duration.ofSeconds(2);
 
     /** The interval between test logins to a primary while they succeed. */
-    static final Duration CALM_LOGINS = Duration.ofSeconds(20);
+    static final Duration LOGIN_INTERVAL = Duration.ofSeconds(20);
 
     /** How soon a pool that has started or resumed gets its first test login. */
     static final Duration POOL_LOGINS = Duration.ofSeconds(5);
@@ -30,7 +30,7 @@ record WatchSettings(String vantage, String instance, Duration interval, Duratio
      * The interval between test logins through a pool while they succeed. Each causes a server
      * login.
      */
-    static final Duration CALM_POOL_LOGINS = Duration.ofSeconds(60);
+    static final Duration POOL_LOGIN_INTERVAL = Duration.ofSeconds(60);
 
     /** The interval between tests for free disk space while they succeed. */
     static final Duration SPACE_TESTS = Duration.ofSeconds(25);

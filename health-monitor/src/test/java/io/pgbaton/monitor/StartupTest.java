@@ -65,11 +65,11 @@ class StartupTest {
     void shouldAdvertiseTheHttpAddressUnlessConfiguredOtherwise() {
         // Given
         MonitorConfig silent = config(Map.of("pgbaton.vantage", "a"));
-        MonitorConfig told =
+        MonitorConfig reported =
                 config(Map.of("pgbaton.vantage", "a", "pgbaton.advertised-address", "m1:80"));
         // When
         String derived = Startup.advertisedAddress(silent, false, "127.0.0.51", 8081);
-        String given = Startup.advertisedAddress(told, false, "127.0.0.51", 8081);
+        String given = Startup.advertisedAddress(reported, false, "127.0.0.51", 8081);
         // Then
         assertThat(derived).isEqualTo("127.0.0.51:8081");
         assertThat(given).isEqualTo("m1:80");

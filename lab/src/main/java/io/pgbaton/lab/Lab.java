@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Closing the lab stops all its processes; the logs remain in the run directory.
  */
 public final class Lab implements AutoCloseable {
-    private static final Duration DEATH = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration GOOD_ORDER = Duration.ofSeconds(30);
 
     private final LabPlan plan;
@@ -208,7 +208,7 @@ public final class Lab implements AutoCloseable {
         } finally {
             Priority.USUAL.take();
         }
-        Await.until("the killed processes to exit on " + host, DEATH, () -> !group.populated());
+        Await.until("the killed processes to exit on " + host, EXIT_TIMEOUT, () -> !group.populated());
     }
 
     /** Freezes a host: its processes are suspended, and its connections stay open. */
@@ -328,8 +328,8 @@ public final class Lab implements AutoCloseable {
      * have stopped using the CPUs. Then raises the scheduling priority of the servers that would
      * not have to wait for a CPU on dedicated hosts.
      */
-    public void settle(Duration patience) {
-        IdleProcessors.await(patience);
+    public void settle(Duration timeout) {
+        IdleProcessors.await(timeout);
         starting.rank();
     }
 
@@ -436,7 +436,7 @@ public final class Lab implements AutoCloseable {
 
     /** Replaces each host's certificate with a new one. */
     public void renewCertificates() {
-        hosts().forEach(host -> certificates().issue(host, certified(host), Certificates.LIFE));
+        hosts().forEach(host -> certificates().issue(host, certified(host), Certificates.VALIDITY));
     }
 
     /**
@@ -520,8 +520,8 @@ public final class Lab implements AutoCloseable {
         }
     }
 
-    private synchronized void destroy(boolean inGoodOrder) {
-        if (!starting.stop() && inGoodOrder) {
+    private synchronized void destroy(boolean cleanly) {
+        if (!starting.stop() && cleanly) {
             if (plan.training() && !plan.services().isEmpty()) {
                 command().learn(etcdEndpoints(), servers.postgres().getFirst().name());
             }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** Builds a lab. Only the components that are requested are started. */
 public final class LabBuilder {
     private int nodes;
-    private int postgres = Integer.getInteger("lab.postgres", PostgresPrograms.USUAL);
+    private int postgres = Integer.getInteger("lab.postgres", PostgresPrograms.DEFAULT_VERSION);
     private int etcd;
     private boolean colocated;
     private boolean kafka;

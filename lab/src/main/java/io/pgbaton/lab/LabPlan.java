@@ -37,7 +37,7 @@ public record LabPlan(
         boolean training,
         Map<ServiceKind, List<String>> jvmOptions) {
 
-    private static final int LONGEST_ROUND_TRIP = 300;
+    private static final int MAX_ROUND_TRIP = 300;
 
     /** One service process, which runs on a host of the same name. */
     public record Service(ServiceKind kind, String instance) {}
@@ -126,8 +126,8 @@ public record LabPlan(
 
         require(services.isEmpty() || etcd > 0, "the services need etcd");
         require(
-                roundTrip >= 0 && roundTrip <= LONGEST_ROUND_TRIP,
-                "regions are 0 to %d ms apart, not %d".formatted(LONGEST_ROUND_TRIP, roundTrip));
+                roundTrip >= 0 && roundTrip <= MAX_ROUND_TRIP,
+                "regions are 0 to %d ms apart, not %d".formatted(MAX_ROUND_TRIP, roundTrip));
         require(
                 roundTrip == 0 || !colocated,
                 "regions cannot be combined with colocated etcd, because each etcd member needs its own host");

@@ -89,9 +89,9 @@ public final class LabSites {
      */
     public String run(Site site, List<String> command) {
         ProcessGroup host = hosts.group(servers.etcd(site).host());
-        List<String> words =
+        List<String> arguments =
                 new ArrayList<>(List.of("sh", "-c", ON_HOST, "-", host.members().toString()));
-        words.addAll(command);
-        return Commands.run(words.toArray(String[]::new));
+        arguments.addAll(command);
+        return Commands.run(arguments.toArray(String[]::new));
     }
 }

@@ -45,16 +45,16 @@ import java.util.function.Supplier;
  */
 final class LabStart {
     private static final Duration STREAMS = Duration.ofSeconds(30);
-    private static final Duration ARRIVAL = Duration.ofSeconds(30);
-    private static final int LAST_WORDS = 12;
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(30);
+    private static final int LOG_LINES_SHOWN = 12;
 
-    private static final Duration OFTEN = Duration.ofMillis(25);
+    private static final Duration SERVER_POLL_INTERVAL = Duration.ofMillis(25);
 
     /**
      * The poll interval for services. JVMs take seconds to start, and polling competes with them
      * for CPU.
      */
-    private static final Duration SELDOM = Duration.ofMillis(200);
+    private static final Duration SERVICE_POLL_INTERVAL = Duration.ofMillis(200);
 
     private final RunFolder run;
     private final ServerProcess processes;
@@ -163,8 +163,8 @@ final class LabStart {
             } catch (ExecutionException e) {
                 stop();
                 threads.shutdownNow();
-                throw e.getCause() instanceof RuntimeException told
-                        ? told
+                throw e.getCause() instanceof RuntimeException reported
+                        ? reported
                         : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
                 stop();
@@ -211,7 +211,7 @@ final class LabStart {
         Await.until(
                 server.name() + " to be ready (log: " + RunFolder.seenFromOutside(log) + ")",
                 server.patience(),
-                server.isInfrastructure() ? OFTEN : SELDOM,
+                server.isInfrastructure() ? SERVER_POLL_INTERVAL : SERVICE_POLL_INTERVAL,
                 () -> {
                     if (!process.isAlive()) {
                         // pgbaton may restart a returning old primary before it was seen to be
@@ -240,7 +240,7 @@ final class LabStart {
             Process process = start.get();
             Await.until(
                     name + " to be in its process group",
-                    ARRIVAL,
+                    ARRIVAL_TIMEOUT,
                     Duration.ofMillis(5),
                     () -> !process.isAlive() || arrived.getAsBoolean());
             return process;
@@ -288,7 +288,7 @@ final class LabStart {
             words =
                     String.join(
                             "\n",
-                            lines.subList(Math.max(0, lines.size() - LAST_WORDS), lines.size()));
+                            lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
         } catch (IOException e) {
             words = "(its log cannot be read: " + e.getMessage() + ")";
         }

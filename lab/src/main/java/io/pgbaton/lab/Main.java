@@ -34,15 +34,15 @@ public final class Main {
     private static int tell(
             Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed)
             throws Exception {
-        LabFailure told =
+        LabFailure reported =
                 switch (failure) {
                     case LabFailure known -> known;
                     case UncheckedIOException disk ->
                             new LabFailure("I/O error: " + disk.getMessage(), "Is the disk full?");
                     default -> throw failure;
                 };
-        System.err.println("pgbaton: " + told.what());
-        told.advice().lines().forEach(line -> System.err.println("         " + line));
+        System.err.println("pgbaton: " + reported.what());
+        reported.advice().lines().forEach(line -> System.err.println("         " + line));
         return 1;
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * on a clean exit.
  */
 record Recordings(HostGroups groups, ServerProcess processes) {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     void keep(List<Server> servers, Consumer<String> progress) {
         List<Server> recording =
@@ -29,7 +29,7 @@ record Recordings(HostGroups groups, ServerProcess processes) {
         try {
             Await.until(
                     "the AOT caches of " + recording.size() + " JVMs",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> recording.stream().noneMatch(s -> groups.host(s.host()).populated()));
         } catch (LabFailure e) {
             // Continue without the recordings; the next lab starts as slowly as this one.

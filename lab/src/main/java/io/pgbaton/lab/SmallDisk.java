@@ -19,10 +19,10 @@ import java.time.Duration;
  */
 public record SmallDisk(Path folder) {
     private static final int MEGABYTES = 1024;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String FILLER = "filler";
     private static final long PAGE = 4096;
-    private static final int AT_ONCE = 1 << 20;
+    private static final int BLOCK_BYTES = 1 << 20;
 
     /** Returns the disk of a node that has already been moved to one. */
     public static SmallDisk of(Lab lab, String node) {
@@ -72,7 +72,7 @@ public record SmallDisk(Path folder) {
     public void fill(long left) {
         Await.until(
                 "the disk of " + folder.getFileName() + " to be full",
-                PATIENCE,
+                TIMEOUT,
                 () -> filled(left));
     }
 
@@ -82,9 +82,9 @@ public record SmallDisk(Path folder) {
                         folder.resolve(FILLER),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND)) {
-            ByteBuffer zeros = ByteBuffer.allocateDirect(AT_ONCE);
+            ByteBuffer zeros = ByteBuffer.allocateDirect(BLOCK_BYTES);
             for (long room = room(left); room >= PAGE; room = room(left)) {
-                filler.write(zeros.clear().limit((int) Math.min(room, AT_ONCE)));
+                filler.write(zeros.clear().limit((int) Math.min(room, BLOCK_BYTES)));
             }
             return true;
         } catch (IOException e) {

@@ -41,7 +41,7 @@ public sealed class AdoptedLab
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback
         permits SharedLab {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final UnaryOperator<LabBuilder> how;
     private @Nullable Lab running;
@@ -148,7 +148,7 @@ public sealed class AdoptedLab
                 () ->
                         "the clients to write; their errors: "
                                 + load.report(System.nanoTime()).errors(),
-                SOON,
+                TIMEOUT,
                 Duration.ofMillis(10),
                 () -> load.acknowledgedCount() >= enough);
     }
@@ -170,7 +170,7 @@ public sealed class AdoptedLab
 
     /** Waits until the output of {@code pgbaton status} contains all of these parts. */
     public void awaitStatus(String... parts) {
-        await().atMost(SOON.multipliedBy(2))
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(LabAdoption.status(lab())).contains(parts));
     }
 

@@ -47,8 +47,8 @@ class ArchitectureTest {
 
         @Override
         public Set<Location> get(Class<?> test) {
-            try (Stream<Path> folders = Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
-                return folders.map(folder -> folder.resolve("target/classes"))
+            try (Stream<Path> directories = Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
+                return directories.map(directory -> directory.resolve("target/classes"))
                         .filter(Files::isDirectory)
                         .map(Location::of)
                         .collect(Collectors.toSet());

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long-lab")
 class LabIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Lab lab;
 
@@ -122,7 +122,7 @@ class LabIT {
         }
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(one("pg3", "SELECT letter FROM letters")).isEqualTo("a"));
     }
@@ -149,7 +149,7 @@ class LabIT {
         assertThat(lab.state("pg2")).isEqualTo(HostState.FROZEN);
         assertThat(lab.node("pg2").ready()).isFalse();
         lab.thaw("pg2");
-        await().atMost(SOON).untilAsserted(() -> assertThat(lab.node("pg2").ready()).isTrue());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(lab.node("pg2").ready()).isTrue());
     }
 
     @Test
@@ -210,7 +210,7 @@ class LabIT {
     }
 
     private static void awaitAnswersOfPg2(String when) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .until(
                         () -> {
@@ -273,7 +273,7 @@ class LabIT {
     }
 
     private static void awaitStreams(int count) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(

@@ -37,10 +37,10 @@ import org.jboss.logging.Logger;
 final class ArchiveWatch implements Runnable {
 
     private static final Logger LOG = Logger.getLogger(ArchiveWatch.class);
-    private static final Duration EVERY = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /** The longest interval between checks, each of which is a login, while nothing changes. */
-    private static final Duration ROUTINE = Duration.ofMinutes(1);
+    private static final Duration ROUTINE_INTERVAL = Duration.ofMinutes(1);
 
     /**
      * The upgrade states in which the inactive side exists and is expected to receive all changes.
@@ -52,32 +52,32 @@ final class ArchiveWatch implements Runnable {
     private final Supplier<Optional<ClusterView>> view;
     private final Function<Backup, ArchivingTracker> begin;
     private final Map<Backup, ArchivingTracker> sides = new HashMap<>();
-    private final LongSupplier nanos;
-    private final Backoff pauses = new Backoff(EVERY, ROUTINE);
+    private final LongSupplier nanoTime;
+    private final Backoff pauses = new Backoff(INTERVAL, ROUTINE_INTERVAL);
     private long checkedRevision = -1;
     private long dueAt;
 
     /**
      * Creates the monitor.
      *
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      * @param tools creates the backup tool that reads a repository from this host
      */
     ArchiveWatch(
             BackupContext context,
             Supplier<Optional<ClusterView>> view,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             Function<Backup, BackupTool> tools) {
         this.context = context;
         this.view = view;
-        this.nanos = nanos;
-        this.begin = backup -> new ArchivingTracker(context, backup, nanos, tools);
+        this.nanoTime = nanoTime;
+        this.begin = backup -> new ArchivingTracker(context, backup, nanoTime, tools);
     }
 
     @Override
     public void run() {
         Wait.repeat(
-                EVERY,
+                INTERVAL,
                 () -> {
                     try {
                         view.get().ifPresent(this::checkIfDue);
@@ -95,14 +95,14 @@ final class ArchiveWatch implements Runnable {
         Versioned<MajorUpgrade> upgrade = now.majorUpgrade();
         if (now.revision() != checkedRevision || (upgrade != null && !upgrade.value().hasEnded())) {
             pauses.reset();
-        } else if (nanos.getAsLong() - dueAt < 0) {
+        } else if (nanoTime.getAsLong() - dueAt < 0) {
             return;
         }
         checkedRevision = now.revision();
         check(now);
         boolean healthy = sides.values().stream().allMatch(ArchivingTracker::isHealthy);
         // WAL piles up until a repository can be prepared, so that is retried twice as often.
-        dueAt = nanos.getAsLong() + pauses.next().dividedBy(healthy ? 1 : 2).toNanos();
+        dueAt = nanoTime.getAsLong() + pauses.next().dividedBy(healthy ? 1 : 2).toNanos();
     }
 
     /** Checks archiving once, for the given cluster state. */
@@ -123,17 +123,17 @@ final class ArchiveWatch implements Runnable {
         if (spec == null || backup == null || now.topology() == null || now.lacksStablePrimary()) {
             return;
         }
-        MajorUpgrade order = now.majorUpgrade() == null ? null : now.majorUpgrade().value();
+        MajorUpgrade upgrade = now.majorUpgrade() == null ? null : now.majorUpgrade().value();
         ClusterSpec other =
-                order != null && FOLLOWS.contains(order.state())
-                        ? ClusterSpecReader.readStored(order.file())
+                upgrade != null && FOLLOWS.contains(upgrade.state())
+                        ? ClusterSpecReader.readStored(upgrade.file())
                         : null;
         Backup follows = other == null ? null : other.backup();
         sides.keySet().removeIf(known -> !known.equals(backup) && !known.equals(follows));
         String primary = now.topology().value().primary();
         Optional<ArchiverState> state = serving(spec, backup, primary);
-        if (order != null && other != null && follows != null && state.isPresent()) {
-            checkInactiveSide(other, follows, order.first(), primary, state.get().command());
+        if (upgrade != null && other != null && follows != null && state.isPresent()) {
+            checkInactiveSide(other, follows, upgrade.first(), primary, state.get().command());
         }
         tell();
     }
@@ -188,14 +188,14 @@ final class ArchiveWatch implements Runnable {
     }
 
     private void tell() {
-        List<String> troubles =
+        List<String> problems =
                 sides.values().stream()
                         .map(ArchivingTracker::failureReason)
                         .filter(Objects::nonNull)
                         .sorted()
                         .toList();
-        if (!troubles.isEmpty()) {
-            context.alert(AlertKind.ARCHIVE_BEHIND, String.join("; ", troubles));
+        if (!problems.isEmpty()) {
+            context.alert(AlertKind.ARCHIVE_BEHIND, String.join("; ", problems));
         } else if (sides.values().stream().allMatch(ArchivingTracker::isHealthy)) {
             context.clear(AlertKind.ARCHIVE_BEHIND);
         }

@@ -19,27 +19,27 @@ import org.jspecify.annotations.Nullable;
 final class ArchivingTracker {
 
     private static final Logger LOG = Logger.getLogger(ArchivingTracker.class);
-    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);
 
     private final BackupContext context;
     private final Backup backup;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Function<Backup, BackupTool> tools;
     private boolean ready;
-    private String hindered = "";
-    private boolean well;
+    private String blocked = "";
+    private boolean healthy;
     private @Nullable Long behindSince;
     private @Nullable String cause;
-    private @Nullable String trouble;
+    private @Nullable String problem;
 
     ArchivingTracker(
             BackupContext context,
             Backup backup,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             Function<Backup, BackupTool> tools) {
         this.context = context;
         this.backup = backup;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.tools = tools;
     }
 
@@ -73,14 +73,14 @@ final class ArchivingTracker {
     boolean tryStep(Runnable work) {
         try {
             work.run();
-            hindered = "";
+            blocked = "";
             return true;
         } catch (BackupException e) {
             String why = String.valueOf(e.getMessage());
-            if (!why.equals(hindered)) {
+            if (!why.equals(blocked)) {
                 LOG.warnf(
                         "cannot set up WAL archiving cluster=%s cause=%s", context.cluster(), why);
-                hindered = why;
+                blocked = why;
             }
             return false;
         }
@@ -88,22 +88,22 @@ final class ArchivingTracker {
 
     /** Records the current state of the primary's archiver. */
     void recordArchiverState(String primary, ArchiverState state) {
-        well = state.misconfiguration() == null && state.failedFile() == null;
+        healthy = state.misconfiguration() == null && state.failedFile() == null;
         Long since = behindSince;
-        if (well) {
+        if (healthy) {
             behindSince = null;
             cause = null;
-            trouble = null;
+            problem = null;
         } else if (since == null) {
-            behindSince = nanos.getAsLong();
-        } else if (nanos.getAsLong() - since > LONG.toNanos()) {
-            trouble = why(primary, state);
+            behindSince = nanoTime.getAsLong();
+        } else if (nanoTime.getAsLong() - since > WAIT_LIMIT.toNanos()) {
+            problem = why(primary, state);
         }
     }
 
     /** Returns whether archiving worked at the last check of the primary. */
     boolean isHealthy() {
-        return well;
+        return healthy;
     }
 
     /**
@@ -111,7 +111,7 @@ final class ArchivingTracker {
      * briefly.
      */
     @Nullable String failureReason() {
-        return trouble;
+        return problem;
     }
 
     private String why(String primary, ArchiverState state) {
@@ -132,8 +132,8 @@ final class ArchivingTracker {
      * reveal it, for example an expired access key.
      */
     private String cause() {
-        if (!hindered.isEmpty()) {
-            return hindered;
+        if (!blocked.isEmpty()) {
+            return blocked;
         }
         try {
             tools.apply(backup).list();

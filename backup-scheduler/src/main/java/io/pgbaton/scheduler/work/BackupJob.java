@@ -53,7 +53,7 @@ final class BackupJob implements Job {
                 new RepositoryBackup(
                         context, spec, topology, primary, standby(spec, topology), run, progress);
         List<String> taken = new ArrayList<>();
-        BackupException trouble = null;
+        BackupException problem = null;
         for (BackupTool repository : tool.repositories()) {
             try {
                 taken.add(taking.backUpInto(repository));
@@ -61,11 +61,11 @@ final class BackupJob implements Job {
                 throw e;
             } catch (BackupException e) {
                 // Continue, so that the other repositories still get a backup.
-                trouble = trouble == null ? e : trouble;
+                problem = problem == null ? e : problem;
             }
         }
-        if (trouble != null) {
-            throw trouble;
+        if (problem != null) {
+            throw problem;
         }
         context.clear(AlertKind.BACKUP_FAILED);
         context.clear(AlertKind.WAL_MISSING);

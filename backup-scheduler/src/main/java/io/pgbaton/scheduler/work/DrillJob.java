@@ -63,8 +63,8 @@ final class DrillJob implements Job {
                                 context.dialer(), spec, topology.primary(), BackupContext.TIMEOUT));
         List<BackupRun.DrillResult> proofs = new ArrayList<>();
         for (BackupTool repository : restore.repositories()) {
-            try (DrillDirectory folder = DrillDirectory.createIn(context.drills())) {
-                Restored copy = restore.restoreFrom(List.of(repository), folder.data());
+            try (DrillDirectory directory = DrillDirectory.createIn(context.drills())) {
+                Restored copy = restore.restoreFrom(List.of(repository), directory.data());
                 progress.accept("verifying all pages");
                 CopyVerifier.check(copy);
                 proofs.add(proved(copy, last));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewRepositoryLocation {
 
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final Function<Backup, BackupTool> tools;
     private final InstantSource clock;
@@ -74,7 +74,7 @@ final class NewRepositoryLocation {
             known = backup;
         } catch (BackupException e) {
             // ArchiveWatch reports an unreadable repository.
-            next = clock.instant().plus(AGAIN);
+            next = clock.instant().plus(RETRY_INTERVAL);
         }
     }
 }

@@ -74,10 +74,10 @@ public final class SchedulerElection implements AutoCloseable {
         }
 
         @Override
-        public void onElected(LeaderGuard fence, Lease lease) {
-            BackupContext fresh = contexts.apply(fence);
+        public void onElected(LeaderGuard leaderGuard, Lease lease) {
+            BackupContext fresh = contexts.apply(leaderGuard);
             context = fresh;
-            begin("backups-" + fresh.cluster(), new SchedulerTerm(fresh, view, fence));
+            begin("backups-" + fresh.cluster(), new SchedulerTerm(fresh, view, leaderGuard));
             begin(
                     "archive-" + fresh.cluster(),
                     new ArchiveWatch(fresh, view, System::nanoTime, BackupTool::of));

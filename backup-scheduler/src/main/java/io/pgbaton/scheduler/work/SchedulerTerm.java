@@ -38,16 +38,16 @@ final class SchedulerTerm implements Runnable {
     private final Supplier<Optional<ClusterView>> view;
     private final StoredRuns runs;
     private final EtcdMirror mirror;
-    private final NewRepositoryLocation places;
+    private final NewRepositoryLocation newLocation;
     private final Map<RunKind, Job> jobs = new EnumMap<>(RunKind.class);
 
-    SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard fence) {
+    SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard leaderGuard) {
         this.context = context;
         this.view = view;
 
-        this.runs = new StoredRuns(context.store(), context.cluster(), fence);
+        this.runs = new StoredRuns(context.store(), context.cluster(), leaderGuard);
         this.mirror = new EtcdMirror(context.store(), BackupKeys.prefix(context.cluster()));
-        this.places =
+        this.newLocation =
                 new NewRepositoryLocation(
                         BackupTool::of,
                         context.clock(),
@@ -92,7 +92,7 @@ final class SchedulerTerm implements Runnable {
         for (RunKind kind :
                 now.hasRemotePrimary() ? List.of(RunKind.DRILL) : List.of(RunKind.values())) {
             boolean bare =
-                    kind == RunKind.BACKUP && places.needsFirstBackup(backup, now.majorUpgrade());
+                    kind == RunKind.BACKUP && newLocation.needsFirstBackup(backup, now.majorUpgrade());
             // The cache only tells whether there is work; the work itself starts from etcd's data.
             RunPlan cached = runs.plan(mirror.viewIfCurrent(), kind, backup, bare);
             if (!(cached.next(context.clock().instant()) instanceof RunPlan.Step.Idle)) {
@@ -115,7 +115,7 @@ final class SchedulerTerm implements Runnable {
     private void begin(RunKind kind, ClusterSpec spec, Topology topology, BackupRun asked) {
         BackupRun run = runs.write(kind, asked.withNextAttempt(context.clock().instant()));
         if (kind == RunKind.BACKUP) {
-            places.markBackupStarted();
+            newLocation.markBackupStarted();
         }
         LOG.infof("%s started cluster=%s try=%d", kind.label(), context.cluster(), run.tries());
         try {
@@ -125,7 +125,7 @@ final class SchedulerTerm implements Runnable {
                                     spec,
                                     topology,
                                     run,
-                                    doing -> runs.write(kind, run.withActivity(doing)));
+                                    activity -> runs.write(kind, run.withActivity(activity)));
             runs.write(kind, done);
             LOG.infof("%s done cluster=%s %s", kind.label(), context.cluster(), done.answer());
         } catch (DamagedPages e) {

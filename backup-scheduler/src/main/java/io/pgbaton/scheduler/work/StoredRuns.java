@@ -24,7 +24,7 @@ final class StoredRuns {
 
     private final Store store;
     private final String cluster;
-    private final LeaderGuard fence;
+    private final LeaderGuard leaderGuard;
 
     /**
      * Thrown when another scheduler has become the leader, or another process has just written the
@@ -38,10 +38,10 @@ final class StoredRuns {
         }
     }
 
-    StoredRuns(Store store, String cluster, LeaderGuard fence) {
+    StoredRuns(Store store, String cluster, LeaderGuard leaderGuard) {
         this.store = store;
         this.cluster = cluster;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
     }
 
     /**
@@ -105,7 +105,7 @@ final class StoredRuns {
     }
 
     private void commit(List<Change<?>> changes) {
-        if (store.commit(fence, changes).isEmpty()) {
+        if (store.commit(leaderGuard, changes).isEmpty()) {
             throw new WriteConflict(changes.getFirst().key().path());
         }
     }

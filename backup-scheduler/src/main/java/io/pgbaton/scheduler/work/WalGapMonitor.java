@@ -43,13 +43,13 @@ import org.jspecify.annotations.Nullable;
 final class WalGapMonitor implements Runnable {
 
     private static final Logger LOG = Logger.getLogger(WalGapMonitor.class);
-    private static final Duration EVERY = Duration.ofMinutes(5);
+    private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     /**
      * The delay before checking again. A gap may be temporary, because segments can arrive out of
      * order.
      */
-    private static final Duration AGAIN = Duration.ofSeconds(15);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(15);
 
     /** A check that keeps failing for this long raises an alert. */
     private static final Duration FAILING = Duration.ofMinutes(5);
@@ -74,12 +74,12 @@ final class WalGapMonitor implements Runnable {
     private final Map<TakenBackup, Set<String>> spaces = new HashMap<>();
 
     private @Nullable String suspected;
-    private @Nullable String told;
+    private @Nullable String reported;
 
     private @Nullable Instant failingSince;
 
     /** The delay until the next check, if the current one finds nothing wrong. */
-    private Duration pause = EVERY;
+    private Duration pause = INTERVAL;
 
     WalGapMonitor(BackupContext context, Supplier<Optional<ClusterView>> view) {
         this(context, view, BackupTool::of, Wait::sleep);
@@ -99,9 +99,9 @@ final class WalGapMonitor implements Runnable {
     @Override
     public void run() {
         while (!Thread.currentThread().isInterrupted()) {
-            Duration next = AGAIN;
+            Duration next = RETRY_INTERVAL;
             try {
-                next = view.get().map(this::check).orElse(AGAIN);
+                next = view.get().map(this::check).orElse(RETRY_INTERVAL);
             } catch (BackupException e) {
                 // Other alerts report a primary that does not respond.
                 LOG.debugf("WAL archive check postponed cluster=%s cause=%s", context.cluster(), e);
@@ -119,7 +119,7 @@ final class WalGapMonitor implements Runnable {
                 || spec.backup() == null
                 || now.topology() == null
                 || now.lacksStablePrimary()) {
-            return AGAIN;
+            return RETRY_INTERVAL;
         }
         Topology topology = now.topology().value();
         // Read what the primary has archived before listing the repository.
@@ -131,7 +131,7 @@ final class WalGapMonitor implements Runnable {
                         topology.timeline(),
                         BackupContext.TIMEOUT);
         String gap = null;
-        pause = EVERY;
+        pause = INTERVAL;
         try {
             for (BackupTool tool : tools.apply(spec.backup()).repositories()) {
                 if (gap == null) {
@@ -150,21 +150,21 @@ final class WalGapMonitor implements Runnable {
         }
         if (!gap.equals(suspected)) {
             suspected = gap;
-            return AGAIN;
+            return RETRY_INTERVAL;
         }
         context.alert(AlertKind.WAL_MISSING, gap + " until the next backup");
-        if (!gap.equals(told) && requestBackup()) {
-            told = gap;
+        if (!gap.equals(reported) && requestBackup()) {
+            reported = gap;
             LOG.warnf(
                     "requested a backup because of a WAL archive gap cluster=%s cause=%s",
                     context.cluster(), gap);
         }
-        return EVERY;
+        return INTERVAL;
     }
 
     private Duration failed(BackupException e) {
         if (Thread.currentThread().isInterrupted()) {
-            return AGAIN;
+            return RETRY_INTERVAL;
         }
         Instant now = context.clock().instant();
         if (failingSince == null) {
@@ -174,11 +174,11 @@ final class WalGapMonitor implements Runnable {
                     context.cluster(), e.getMessage());
         }
         if (Duration.between(failingSince, now).compareTo(AlertClock.toRealTime(FAILING)) < 0) {
-            return AGAIN;
+            return RETRY_INTERVAL;
         }
         context.alert(
                 AlertKind.WAL_CHECK_FAILED, "the WAL archive cannot be checked: " + e.getMessage());
-        return EVERY;
+        return INTERVAL;
     }
 
     private WalVerifier verifier(Backup backup, BackupTool tool) {
@@ -193,7 +193,7 @@ final class WalGapMonitor implements Runnable {
         List<TakenBackup> backups = tool.list();
         WalVerifier.Batch unread =
                 verifier.batch(
-                        sent.segmentNames(), Repository.startOfRecovery(backups, sent.line()));
+                        sent.segmentNames(), Repository.startOfRecovery(backups, sent.history()));
         ArchiveListing archive = new ArchiveListing();
         tool.listArchive(
                 file -> {

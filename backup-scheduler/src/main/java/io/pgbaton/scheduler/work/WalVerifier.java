@@ -22,7 +22,7 @@ final class WalVerifier {
      */
     private static final Duration BATCH = Duration.ofMinutes(5);
 
-    private static final int LARGEST_BATCH = 10_000;
+    private static final int MAX_BATCH = 10_000;
 
     private final long bytesPerSecond;
     private final InstantSource clock;
@@ -63,7 +63,7 @@ final class WalVerifier {
                     Math.clamp(
                             bytesPerSecond * BATCH.toSeconds() / names.segmentSize(),
                             1,
-                            LARGEST_BATCH);
+                            MAX_BATCH);
         }
 
         /** Considers a file of the listing. */

@@ -89,15 +89,15 @@ class ArchiveWatchTest {
         // Given
         cluster.has(ArchivingPrimary.with(""));
         lookFor(Duration.ofMinutes(3));
-        await().until(() -> !cluster.told.isEmpty());
+        await().until(() -> !cluster.reported.isEmpty());
 
         // When
         cluster.has(ArchivingPrimary.good());
         watch.check(cluster.view());
 
         // Then
-        await().until(() -> cluster.told.size() > 1);
-        assertThat(cluster.told.getLast())
+        await().until(() -> cluster.reported.size() > 1);
+        assertThat(cluster.reported.getLast())
                 .isEqualTo(
                         new AlertResolved(
                                 "orders",
@@ -123,13 +123,13 @@ class ArchiveWatchTest {
         // Given
         cluster.has(ArchivingPrimary.off(false));
         lookFor(Duration.ofMinutes(3));
-        await().until(() -> !cluster.told.isEmpty());
+        await().until(() -> !cluster.reported.isEmpty());
 
         // When
         watch.check(cluster.atStandbySite());
 
         // Then
-        await().until(() -> cluster.told.getLast() instanceof AlertResolved);
+        await().until(() -> cluster.reported.getLast() instanceof AlertResolved);
     }
 
     private void lookFor(Duration time) {
@@ -144,8 +144,8 @@ class ArchiveWatchTest {
     }
 
     private void assertOpened(String text) {
-        await().until(() -> !cluster.told.isEmpty());
-        assertThat(cluster.told)
+        await().until(() -> !cluster.reported.isEmpty());
+        assertThat(cluster.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class, opened -> assertThat(opened.text()).isEqualTo(text));

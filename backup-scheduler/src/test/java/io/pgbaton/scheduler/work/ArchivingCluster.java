@@ -46,7 +46,7 @@ final class ArchivingCluster {
                     NOON,
                     "adopted");
 
-    final List<Event> told = new CopyOnWriteArrayList<>();
+    final List<Event> reported = new CopyOnWriteArrayList<>();
     final BackupContext context;
     private volatile Instant now = NOON;
     private ArchivingPrimary primary = ArchivingPrimary.good();
@@ -70,8 +70,8 @@ final class ArchivingCluster {
                         "orders",
                         store,
                         (address, login, timeout) -> primary,
-                        new AlertBoard(store, "orders", null, told::add),
-                        told::add,
+                        new AlertBoard(store, "orders", null, reported::add),
+                        reported::add,
                         Path.of("/nowhere"),
                         false,
                         100,

@@ -30,6 +30,6 @@ class BackupJobTest {
                 .isInstanceOf(BackupException.class)
                 .hasMessage("archive_mode is not enabled on pg1; set it, then: pgbaton restart");
         assertThat(progress).isEmpty();
-        assertThat(cluster.told).isEmpty();
+        assertThat(cluster.reported).isEmpty();
     }
 }

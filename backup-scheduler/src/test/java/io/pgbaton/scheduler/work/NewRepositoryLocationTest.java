@@ -15,19 +15,19 @@ class NewRepositoryLocationTest {
     private final ArchivingCluster cluster = new ArchivingCluster();
     private final Backup backup = Objects.requireNonNull(cluster.spec.backup());
     private final MemoryRepository repository = new MemoryRepository();
-    private final NewRepositoryLocation places = detector(false, false);
+    private final NewRepositoryLocation newLocation = detector(false, false);
 
     @Test
     void shouldReportANewLocationAsEmptyUntilABackupStarts() {
         // Given
-        assertThat(places.needsFirstBackup(backup, order(true))).isTrue();
-        assertThat(places.needsFirstBackup(backup, order(true))).isTrue();
+        assertThat(newLocation.needsFirstBackup(backup, order(true))).isTrue();
+        assertThat(newLocation.needsFirstBackup(backup, order(true))).isTrue();
 
         // When
-        places.markBackupStarted();
+        newLocation.markBackupStarted();
 
         // Then
-        assertThat(places.needsFirstBackup(backup, order(true))).isFalse();
+        assertThat(newLocation.needsFirstBackup(backup, order(true))).isFalse();
     }
 
     @Test
@@ -36,14 +36,14 @@ class NewRepositoryLocationTest {
         repository.add("b0", true, null);
 
         // Then
-        assertThat(places.needsFirstBackup(backup, order(true))).isFalse();
+        assertThat(newLocation.needsFirstBackup(backup, order(true))).isFalse();
     }
 
     /** Without a major upgrade, a cluster's first backup is taken at its scheduled time. */
     @Test
     void shouldIgnoreAClusterThatWasNotMoved() {
-        assertThat(places.needsFirstBackup(backup, null)).isFalse();
-        assertThat(places.needsFirstBackup(backup, order(false))).isFalse();
+        assertThat(newLocation.needsFirstBackup(backup, null)).isFalse();
+        assertThat(newLocation.needsFirstBackup(backup, order(false))).isFalse();
     }
 
     @Test
@@ -52,7 +52,7 @@ class NewRepositoryLocationTest {
         repository.refuse("the share is gone");
 
         // Then
-        assertThat(places.needsFirstBackup(backup, order(true))).isFalse();
+        assertThat(newLocation.needsFirstBackup(backup, order(true))).isFalse();
     }
 
     @Test

@@ -28,10 +28,10 @@ class RepositoryBackupTest {
         repository.add("full", true, null);
 
         // When
-        String told = backup(true, PG2).backUpInto(repository);
+        String reported = backup(true, PG2).backUpInto(repository);
 
         // Then
-        assertThat(told).isEqualTo("b1 of pg2");
+        assertThat(reported).isEqualTo("b1 of pg2");
         assertThat(progress).containsExactly("copying the standby pg2");
         assertThat(repository.list()).extracting(TakenBackup::base).containsExactly(null, "full");
     }
@@ -43,10 +43,10 @@ class RepositoryBackupTest {
         repository.add("damaged", false, "full");
 
         // When
-        String told = backup(true, PG2).backUpInto(repository);
+        String reported = backup(true, PG2).backUpInto(repository);
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(
                         "b2 of pg1 (taken from the primary, because the last backup has damaged pages;"
                                 + " a full backup, because there is no usable base for an incremental one)");

@@ -12,51 +12,51 @@ import java.util.TreeMap;
 /** Prints the progress and result of a new cluster's adoption, as text or as JSON. */
 final class AdoptionOutput {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final ClusterSpec spec;
     private final String cluster;
 
-    AdoptionOutput(Pgbaton top, ClusterSpec spec) {
-        this.top = top;
+    AdoptionOutput(Pgbaton root, ClusterSpec spec) {
+        this.root = root;
         this.spec = spec;
         this.cluster = spec.name();
     }
 
     /** Reports that the command is waiting for the adoption. */
     void printWaiting() {
-        if (!top.json()) {
-            top.out().println("cluster " + cluster + " stored; waiting for its adoption");
-            top.out().flush();
+        if (!root.json()) {
+            root.out().println("cluster " + cluster + " stored; waiting for its adoption");
+            root.out().flush();
         }
     }
 
     /**
      * Prints the result of the adoption and returns the exit status.
      *
-     * @param patience how long the command waited
+     * @param timeout how long the command waited
      * @throws CommandException if the cluster was neither adopted nor refused in that time
      */
-    int printResult(AdoptionEnd end, Duration patience) {
+    int printResult(AdoptionEnd end, Duration timeout) {
         return switch (end) {
             case AdoptionEnd.Adopted(Topology topology) -> adopted(topology);
             case AdoptionEnd.Refused(Refusal refusal) -> refused(refusal);
-            case AdoptionEnd.Open(boolean decided) -> throw late(decided, patience);
+            case AdoptionEnd.Open(boolean decided) -> throw late(decided, timeout);
         };
     }
 
     private int adopted(Topology topology) {
-        if (top.json()) {
-            top.printJson(topology);
+        if (root.json()) {
+            root.printJson(topology);
             return 0;
         }
         if (spec.isRemote(topology.primary())) {
-            top.out()
+            root.out()
                     .println(
                             "cluster %s replicates from the other site: epoch %s, primary %s; see pgbaton site status"
                                     .formatted(cluster, topology.epoch(), topology.primary()));
             return 0;
         }
-        top.out()
+        root.out()
                 .println(
                         "cluster %s adopted: epoch %s, primary %s, %s"
                                 .formatted(
@@ -68,12 +68,12 @@ final class AdoptionOutput {
     }
 
     private int refused(Refusal refusal) {
-        if (top.json()) {
-            top.printJson(refusal);
+        if (root.json()) {
+            root.printJson(refusal);
             return 1;
         }
-        top.out().flush();
-        top.err()
+        root.out().flush();
+        root.err()
                 .println(
                         "pgbaton: the adoption of "
                                 + cluster
@@ -82,20 +82,20 @@ final class AdoptionOutput {
                                 + "), and nothing was changed on its nodes: "
                                 + refusal.reason());
         new TreeMap<>(refusal.nodes())
-                .forEach((n, why) -> top.err().println("  " + n + ": " + why));
-        top.err()
+                .forEach((n, why) -> root.err().println("  " + n + ": " + why));
+        root.err()
                 .println(
                         "  The adoption is retried automatically; to check it, run: pgbaton status -c "
                                 + cluster);
         return 1;
     }
 
-    private CommandException late(boolean decided, Duration patience) {
+    private CommandException late(boolean decided, Duration timeout) {
         return new CommandException(
                 "cluster "
                         + cluster
                         + " is stored, but was neither adopted nor refused within "
-                        + patience.toSeconds()
+                        + timeout.toSeconds()
                         + " s; "
                         + (decided
                                 ? "a failover-coordinator is working on it; run: pgbaton status -c "

@@ -67,7 +67,7 @@ import picocli.CommandLine.Option;
         })
 public final class ApplyCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = {"-f", "--file"},
@@ -126,8 +126,8 @@ public final class ApplyCommand implements Callable<Integer> {
     /** The value of {@code --recover} for the current document, which a removed cluster implies. */
     private @Nullable String consent;
 
-    public ApplyCommand(Pgbaton top) {
-        this.top = top;
+    public ApplyCommand(Pgbaton root) {
+        this.root = root;
     }
 
     /** Parses all documents of the file, and only then applies them in order. */
@@ -143,7 +143,7 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         List<String> documents =
                 Documents.of(FileText.of(file, "specify the cluster file with -f"));
-        if (documents.size() > 1 && top.json()) {
+        if (documents.size() > 1 && root.json()) {
             throw new CommandException(
                     "%s has %d documents, but --json supports only one; apply each from a separate file"
                             .formatted(file, documents.size()));
@@ -164,10 +164,10 @@ public final class ApplyCommand implements Callable<Integer> {
             }
             ReceiverFile declared = ReceiverFile.read(yaml, file.toString());
             if (offline) {
-                return () -> new OfflineOutput(top).printValidReceiver(declared.spec().name());
+                return () -> new OfflineOutput(root).printValidReceiver(declared.spec().name());
             }
             return () ->
-                    new ReceiverDeclaration(top, dryRun)
+                    new ReceiverDeclaration(root, dryRun)
                             .apply(declared, file.toString(), requester());
         }
         ClusterFile declared = ClusterFile.read(yaml, file.toString());
@@ -176,7 +176,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private int apply(ClusterFile declared) {
         String cluster = declared.spec().name();
-        String named = top.namedCluster();
+        String named = root.namedCluster();
         if (named != null && !named.equals(cluster)) {
             throw new CommandException(
                     file
@@ -187,11 +187,11 @@ public final class ApplyCommand implements Callable<Integer> {
                             + "; omit --cluster or specify the right file");
         }
         if (offline) {
-            return new OfflineOutput(top).printValidCluster(cluster);
+            return new OfflineOutput(root).printValidCluster(cluster);
         }
         ClusterFile placed = site == null ? declared : declared.forSite(site);
         ClusterFile wanted = tool == null ? placed : placed.appliedByTool(tool);
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             consent = recover == null && wasRemoved(store, declared.spec()) ? cluster : recover;
             Admitted admitted;
             ServerReport servers;
@@ -201,7 +201,7 @@ public final class ApplyCommand implements Callable<Integer> {
                             case Refused refused -> throw new CommandException(refused.message());
                             case Admitted accepted -> accepted;
                         };
-                servers = new ServerChecks(top, admitted).run(override.trust());
+                servers = new ServerChecks(root, admitted).run(override.trust());
             } catch (CommandException e) {
                 if (!dryRun && DeclaredFile.of(store, cluster).current().isPresent()) {
                     audit(
@@ -228,17 +228,17 @@ public final class ApplyCommand implements Callable<Integer> {
             OperationType type,
             OperationResult result,
             @Nullable String detail) {
-        Requester by = requester();
+        Requester requester = requester();
         new AuditLog(store, cluster)
                 .commit(
-                        OperationRecord.of(type, by, now(), "").withResult(result, detail),
-                        by,
+                        OperationRecord.of(type, requester, now(), "").withResult(result, detail),
+                        requester,
                         List.of());
     }
 
     private boolean wasRemoved(Store store, ClusterSpec spec) {
         return store.get(Key.topology(spec.name())).isEmpty()
-                && top.external()
+                && root.external()
                         .withClusterDialer(dialer -> RemovedCluster.isRemoved(dialer, spec));
     }
 
@@ -246,9 +246,9 @@ public final class ApplyCommand implements Callable<Integer> {
         int exit = store(store, admitted, servers);
         if (exit == 0) {
             admitted.missingMonitorsWarning()
-                    .ifPresent(why -> top.err().println("pgbaton: " + why));
-            admitted.unverified().ifPresent(why -> top.err().println("pgbaton: " + why));
-            ArchiveReport.printWarnings(top, admitted.previousSpec(), admitted.spec());
+                    .ifPresent(why -> root.err().println("pgbaton: " + why));
+            admitted.unverified().ifPresent(why -> root.err().println("pgbaton: " + why));
+            ArchiveReport.printWarnings(root, admitted.previousSpec(), admitted.spec());
         }
         return exit;
     }
@@ -271,8 +271,8 @@ public final class ApplyCommand implements Callable<Integer> {
                             + " --dry-run, then run the command again");
         }
         if (admitted.adopted()) {
-            new ServerChecks(top, admitted).awaitUnchecked(store, servers, wait);
-            new ServerChecks(top, admitted).awaitParameters(store, wait);
+            new ServerChecks(root, admitted).awaitUnchecked(store, servers, wait);
+            new ServerChecks(root, admitted).awaitParameters(store, wait);
             report(cluster, "stored", changes, "; the services apply it immediately");
             return 0;
         }
@@ -284,9 +284,9 @@ public final class ApplyCommand implements Callable<Integer> {
                     "; to follow the adoption, run: pgbaton status -c " + cluster);
             return 0;
         }
-        AdoptionOutput output = new AdoptionOutput(top, admitted.spec());
+        AdoptionOutput output = new AdoptionOutput(root, admitted.spec());
         output.printWaiting();
-        AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, top.external()::sleep);
+        AdoptionWait adoption = new AdoptionWait(store, cluster, this::now, root.external()::sleep);
         int exit =
                 output.printResult(
                         adoption.await(revision.getAsLong(), consent != null, wait), wait);
@@ -302,12 +302,12 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private Instant now() {
-        return top.external().clock().instant();
+        return root.external().clock().instant();
     }
 
     private int preview(Admitted admitted) {
         ClusterSpec spec = admitted.spec();
-        ArchiveReport.printWarnings(top, admitted.previousSpec(), spec);
+        ArchiveReport.printWarnings(root, admitted.previousSpec(), spec);
         if (admitted.adopted()) {
             List<String> changes = admitted.changes();
             String advice = changes.isEmpty() ? ": nothing differs" : "";
@@ -333,17 +333,17 @@ public final class ApplyCommand implements Callable<Integer> {
             return 0;
         }
         AdoptionPlan plan = plan(admitted);
-        if (top.json()) {
-            top.printJson(plan);
+        if (root.json()) {
+            root.printJson(plan);
         } else {
-            top.out().println(told(spec, plan));
+            root.out().println(told(spec, plan));
         }
         return plan instanceof AdoptionPlan.Feasible ? 0 : 1;
     }
 
     private AdoptionPlan plan(Admitted admitted) {
         try {
-            return admitted.plan(top.external().adoption());
+            return admitted.plan(root.external().adoption());
         } catch (UnusablePasswordFile e) {
             throw new CommandException(
                     "spec.credentials.control.passwordFile: "
@@ -371,11 +371,11 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private void report(String cluster, String outcome, List<String> changes, String advice) {
-        if (top.json()) {
-            top.printJson(Map.of("cluster", cluster, "outcome", outcome, "changes", changes));
+        if (root.json()) {
+            root.printJson(Map.of("cluster", cluster, "outcome", outcome, "changes", changes));
             return;
         }
-        top.out().println("cluster " + cluster + " " + outcome + advice);
-        changes.forEach(c -> top.out().println("  " + c));
+        root.out().println("cluster " + cluster + " " + outcome + advice);
+        changes.forEach(c -> root.out().println("  " + c));
     }
 }

@@ -10,44 +10,44 @@ import java.util.Map;
  */
 final class OfflineOutput {
 
-    private static final List<String> OF_CLUSTER =
+    private static final List<String> UNCHECKED_FOR_CLUSTER =
             List.of(
                     "conflicts with the current configuration: removed nodes, changed addresses, sites, other clusters",
                     "whether its nodes and pools are reachable, and whether a new cluster can be adopted",
                     "whether the files and commands that it refers to exist on the services' hosts");
 
-    private static final List<String> OF_RECEIVER =
+    private static final List<String> UNCHECKED_FOR_RECEIVER =
             List.of(
                     "whether the files that it refers to exist on the gateways' hosts",
                     "whether alerts can be delivered");
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    OfflineOutput(Pgbaton top) {
-        this.top = top;
+    OfflineOutput(Pgbaton root) {
+        this.root = root;
     }
 
     /** Reports a valid cluster document and returns the exit status. */
     int printValidCluster(String name) {
-        return tell("cluster", name, OF_CLUSTER);
+        return tell("cluster", name, UNCHECKED_FOR_CLUSTER);
     }
 
     /** Reports a valid receiver document and returns the exit status. */
     int printValidReceiver(String name) {
-        return tell("receiver", name, OF_RECEIVER);
+        return tell("receiver", name, UNCHECKED_FOR_RECEIVER);
     }
 
     private int tell(String kind, String name, List<String> unchecked) {
-        if (top.json()) {
-            top.printJson(Map.of(kind, name, "outcome", "reads", "notChecked", unchecked));
+        if (root.json()) {
+            root.printJson(Map.of(kind, name, "outcome", "reads", "notChecked", unchecked));
         } else {
-            top.out()
+            root.out()
                     .println(
                             kind
                                     + " "
                                     + name
                                     + " reads; the document is valid, and nothing was contacted or stored");
-            unchecked.forEach(what -> top.out().println("  not checked: " + what));
+            unchecked.forEach(what -> root.out().println("  not checked: " + what));
         }
         return 0;
     }

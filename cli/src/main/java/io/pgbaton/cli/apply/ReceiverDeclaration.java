@@ -13,14 +13,14 @@ import java.util.Optional;
 /** Creates or updates an alert receiver, to which the gateway sends notifications. */
 final class ReceiverDeclaration {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final boolean dryRun;
 
     /**
      * @param dryRun whether to report the outcome without storing anything
      */
-    ReceiverDeclaration(Pgbaton top, boolean dryRun) {
-        this.top = top;
+    ReceiverDeclaration(Pgbaton root, boolean dryRun) {
+        this.root = root;
         this.dryRun = dryRun;
     }
 
@@ -30,21 +30,21 @@ final class ReceiverDeclaration {
      * @param source the file name to use in messages
      * @return the exit status
      */
-    int apply(ReceiverFile file, String source, Requester by) {
-        if (top.namedCluster() != null) {
+    int apply(ReceiverFile file, String source, Requester requester) {
+        if (root.namedCluster() != null) {
             throw new CommandException(
                     source
                             + " declares a receiver, which does not belong to a cluster; omit --cluster, and"
                             + " set spec.clusters in the file instead");
         }
-        try (Store store = top.store()) {
-            report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, by));
+        try (Store store = root.store()) {
+            report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, requester));
             return 0;
         }
     }
 
-    private Outcome stored(ReceiverFile file, Store store, Requester by) {
-        Optional<Outcome> outcome = file.store(store, by, top.external().clock().instant());
+    private Outcome stored(ReceiverFile file, Store store, Requester requester) {
+        Optional<Outcome> outcome = file.store(store, requester, root.external().clock().instant());
         if (outcome.isEmpty()) {
             throw new CommandException(
                     "receiver "
@@ -57,15 +57,15 @@ final class ReceiverDeclaration {
     private void report(String receiver, Outcome outcome) {
         boolean same = outcome == Outcome.UNCHANGED;
         String word = outcome.name().toLowerCase(Locale.ROOT);
-        String told = dryRun && !same ? "would be " + word : word;
-        if (top.json()) {
-            top.printJson(Map.of("receiver", receiver, "outcome", told));
+        String reported = dryRun && !same ? "would be " + word : word;
+        if (root.json()) {
+            root.printJson(Map.of("receiver", receiver, "outcome", reported));
             return;
         }
         String advice =
                 dryRun || same
                         ? ""
                         : "; a gateway now sends alerts to it; for the delivery status, run: pgbaton receivers";
-        top.out().println("receiver " + receiver + " " + told + advice);
+        root.out().println("receiver " + receiver + " " + reported + advice);
     }
 }

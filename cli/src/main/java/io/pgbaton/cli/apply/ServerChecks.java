@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Runs the checks of {@code apply} that contact servers, and reports their results. */
-record ServerChecks(Pgbaton top, Admitted admitted) {
+record ServerChecks(Pgbaton root, Admitted admitted) {
 
     /**
      * Contacts the servers at new and changed addresses.
@@ -25,7 +25,7 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
      * @throws CommandException if the file must not be stored
      */
     ServerReport run(Trust trust) {
-        Instant now = top.external().clock().instant();
+        Instant now = root.external().clock().instant();
         Optional<String> misplaced = admitted.trustObjection(trust, now);
         if (misplaced.isPresent()) {
             throw new CommandException(misplaced.get());
@@ -34,12 +34,12 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
                 admitted.serversToCheck(trust, now)
                         .map(
                                 changed ->
-                                        top.external()
+                                        root.external()
                                                 .withClusterDialer(
                                                         dialer ->
                                                                 changed.check(
                                                                         dialer,
-                                                                        top.external()::sleep)))
+                                                                        root.external()::sleep)))
                         .orElse(ServerReport.NONE);
         if (!report.objections().isEmpty()) {
             throw new CommandException(
@@ -49,7 +49,7 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
                                     report.objections())
                             .message());
         }
-        report.notes().forEach(note -> top.err().println("pgbaton: " + note));
+        report.notes().forEach(note -> root.err().println("pgbaton: " + note));
         return report;
     }
 
@@ -69,8 +69,8 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
         ParameterReport report =
                 new ParameterWait(
                                 store,
-                                () -> top.external().clock().instant(),
-                                top.external()::sleep)
+                                () -> root.external().clock().instant(),
+                                root.external()::sleep)
                         .await(spec, wait)
                         .orElseThrow(
                                 () ->
@@ -83,7 +83,7 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
                                     report.driftLines())
                             .message());
         }
-        report.lines().forEach(line -> top.err().println("pgbaton: " + line));
+        report.lines().forEach(line -> root.err().println("pgbaton: " + line));
     }
 
     /**
@@ -98,8 +98,8 @@ record ServerChecks(Pgbaton top, Admitted admitted) {
         List<String> waiting =
                 new IdentificationWait(
                                 store,
-                                () -> top.external().clock().instant(),
-                                top.external()::sleep)
+                                () -> root.external().clock().instant(),
+                                root.external()::sleep)
                         .awaitIdentification(admitted.spec(), report.unchecked(), wait);
         if (!waiting.isEmpty()) {
             throw new CommandException(

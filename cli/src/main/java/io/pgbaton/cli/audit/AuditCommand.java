@@ -49,8 +49,8 @@ public final class AuditCommand extends OperationCommand {
                     "Show the operations that belong to no cluster, such as changes to tokens and receivers.")
     private boolean global;
 
-    public AuditCommand(Pgbaton top) {
-        super(top);
+    public AuditCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

@@ -16,12 +16,12 @@ public final class ArchiveReport {
      *
      * @param before the previously applied cluster file, if any
      */
-    public static void printWarnings(Pgbaton top, Optional<ClusterSpec> before, ClusterSpec spec) {
+    public static void printWarnings(Pgbaton root, Optional<ClusterSpec> before, ClusterSpec spec) {
         if (spec.backup() == null) {
             before.filter(old -> old.backup() != null)
                     .ifPresent(
                             old ->
-                                    top.err()
+                                    root.err()
                                             .println(
                                                     "pgbaton: the file no longer configures backups; change archive_command on each node,"
                                                             + " or WAL will accumulate on the next primary (docs/operate/backups.md)"));
@@ -29,8 +29,8 @@ public final class ArchiveReport {
         }
         List<String> needs = NodeQueries.missingPrerequisites(spec);
         if (!needs.isEmpty()) {
-            top.out().flush();
-            top.err()
+            root.out().flush();
+            root.err()
                     .println(
                             "pgbaton: the nodes do not meet these requirements for backups (docs/operate/backups.md):\n  "
                                     + String.join("\n  ", needs));

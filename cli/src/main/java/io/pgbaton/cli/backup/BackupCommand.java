@@ -34,10 +34,10 @@ public final class BackupCommand implements Runnable {
     private BackupCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new BackupCommand())
-                .addSubcommand(new Now(top))
-                .addSubcommand(new BackupListCommand(top));
+                .addSubcommand(new Now(root))
+                .addSubcommand(new BackupListCommand(root));
     }
 
     @Override
@@ -75,8 +75,8 @@ public final class BackupCommand implements Runnable {
                         "Copy only the changes since the previous backup, on which the new one then depends. Requires pgBackRest.")
         private boolean incremental;
 
-        Now(Pgbaton top) {
-            super(top);
+        Now(Pgbaton root) {
+            super(root);
         }
 
         @Override

@@ -42,8 +42,8 @@ import picocli.CommandLine.Command;
         })
 final class BackupListCommand extends ClusterCommand {
 
-    BackupListCommand(Pgbaton top) {
-        super(top);
+    BackupListCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

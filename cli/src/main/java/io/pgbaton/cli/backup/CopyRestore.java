@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** {@code pgbaton restore --to}: restores a copy into a directory on this host. */
-record CopyRestore(Pgbaton top, Path folder, RecoveryTarget target) {
+record CopyRestore(Pgbaton root, Path folder, RecoveryTarget target) {
 
     /**
      * Restores a copy of a cluster that is declared in etcd, including its primary's latest WAL.
@@ -53,7 +53,7 @@ record CopyRestore(Pgbaton top, Path folder, RecoveryTarget target) {
         RunningCluster cluster = NodeQueries.identify(spec, topology);
         print("waiting for " + topology.primary() + " to archive its latest WAL");
         if (!NodeQueries.archiveLatestWal(spec, topology.primary())) {
-            top.err()
+            root.err()
                     .println(
                             "pgbaton: "
                                     + topology.primary()
@@ -65,18 +65,18 @@ record CopyRestore(Pgbaton top, Path folder, RecoveryTarget target) {
     private int run(ClusterSpec spec, RunningCluster cluster) {
         Restored copy =
                 new Restore(spec, RestoreGoal.copy(target, cluster), this::print).restoreTo(folder);
-        if (top.json()) {
-            top.printJson(copy);
+        if (root.json()) {
+            root.printJson(copy);
         } else {
-            top.out().println(summary(spec.name(), copy));
+            root.out().println(summary(spec.name(), copy));
         }
         return 0;
     }
 
-    private void print(String doing) {
-        if (!top.json()) {
-            top.out().println("  " + doing);
-            top.out().flush();
+    private void print(String activity) {
+        if (!root.json()) {
+            root.out().println("  " + activity);
+            root.out().flush();
         }
     }
 

@@ -28,8 +28,8 @@ public final class DrillCommand implements Runnable {
     private DrillCommand() {}
 
     /** Returns this command with its subcommand. */
-    public static CommandLine withSubcommands(Pgbaton top) {
-        return new CommandLine(new DrillCommand()).addSubcommand(new Now(top));
+    public static CommandLine withSubcommands(Pgbaton root) {
+        return new CommandLine(new DrillCommand()).addSubcommand(new Now(root));
     }
 
     @Override
@@ -65,8 +65,8 @@ public final class DrillCommand implements Runnable {
 
         @Mixin private final Author author = new Author();
 
-        Now(Pgbaton top) {
-            super(top);
+        Now(Pgbaton root) {
+            super(root);
         }
 
         @Override

@@ -30,16 +30,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code pgbaton restore --in-place}: point-in-time recovery of the cluster itself. */
-record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmation confirmation) {
+record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmation confirmation) {
 
     /**
      * Prints the plan and the data loss, asks for confirmation, requests the restore and waits for
      * it to end.
      */
-    int run(RestoreRequests.RestoreParameters wish) {
+    int run(RestoreRequests.RestoreParameters parameters) {
         ClusterSpec spec = DeclaredBackup.of(store, cluster).spec();
         RestoreRequests restores = restores();
-        Restoration planned = restores.plan(spec, wish);
+        Restoration planned = restores.plan(spec, parameters);
         if (NodeQueries.hasTablespaces(spec, planned.source())) {
             throw new TablespacesNotSupported();
         }
@@ -52,12 +52,12 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
             RestorePlan plan =
                     new Restore(
                                     spec,
-                                    RestoreGoal.copy(wish.target(), running),
+                                    RestoreGoal.copy(parameters.target(), running),
                                     _ -> {},
                                     NodeQueries.archiver(
                                             spec,
                                             topology.map(Topology::primary)
-                                                    .filter(node -> !wish.gone().contains(node))))
+                                                    .filter(node -> !parameters.gone().contains(node))))
                             .planInPlace();
             planned =
                     planned.withPlan(
@@ -72,23 +72,23 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
                             + e.getMessage()
                             + ")";
         }
-        if (!top.json()) {
-            top.out().println(planText(spec, planned, source));
-            top.out().flush();
+        if (!root.json()) {
+            root.out().println(planText(spec, planned, source));
+            root.out().flush();
         }
-        confirmation.require(top, cluster);
+        confirmation.require(root, cluster);
         if (planned.replaced() > 0) {
-            archiveNewest(spec, wish);
+            archiveNewest(spec, parameters);
         }
         Restoration ended =
                 restores.run(
-                        planned, wish.by(), new Progress(top)::printStep, top.external()::sleep);
+                        planned, parameters.requester(), new Progress(root)::printStep, root.external()::sleep);
         return end(ended);
     }
 
     /** Cancels the restore in progress. */
-    int cancel(Requester by) {
-        Restoration taken = restores().cancel(by);
+    int cancel(Requester requester) {
+        Restoration taken = restores().cancel(requester);
         return changed(
                 taken,
                 "the restore is canceled; the nodes restart with their previous data"
@@ -98,27 +98,27 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
     /**
      * Allows the restore in progress to continue without the given nodes, or to delete old data.
      */
-    int allow(Requester by, Set<String> gone, boolean discard) {
-        confirmation.require(top, cluster);
+    int allow(Requester requester, Set<String> gone, boolean discard) {
+        confirmation.require(root, cluster);
         return changed(
-                restores().allow(by, gone, discard), "the restore continues with these options");
+                restores().allow(requester, gone, discard), "the restore continues with these options");
     }
 
     private RestoreRequests restores() {
-        return new RestoreRequests(store, cluster, top.external().clock());
+        return new RestoreRequests(store, cluster, root.external().clock());
     }
 
-    private int changed(Restoration order, String told) {
-        if (top.json()) {
-            top.printJson(order);
+    private int changed(Restoration restoration, String reported) {
+        if (root.json()) {
+            root.printJson(restoration);
         } else {
-            top.out().println("cluster " + cluster + ": " + told + "; see: pgbaton status");
+            root.out().println("cluster " + cluster + ": " + reported + "; see: pgbaton status");
         }
         return 0;
     }
 
     private String planText(ClusterSpec spec, Restoration planned, String source) {
-        Instant now = top.external().clock().instant();
+        Instant now = root.external().clock().instant();
         Instant until = planned.recoveryTarget().time();
         List<String> others =
                 spec.nodes().stream()
@@ -165,15 +165,15 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      * Makes the primary archive its latest WAL, because the recovery target may be only a minute
      * old. If the primary is down, this only prints a warning.
      */
-    private void archiveNewest(ClusterSpec spec, RestoreRequests.RestoreParameters wish) {
+    private void archiveNewest(ClusterSpec spec, RestoreRequests.RestoreParameters parameters) {
         Optional<String> primary =
                 store.get(Key.topology(cluster))
                         .map(Versioned::value)
                         .map(Topology::primary)
-                        .filter(node -> !wish.gone().contains(node));
+                        .filter(node -> !parameters.gone().contains(node));
         if (primary.filter(node -> spec.node(node).isPresent()).isPresent()
                 && !NodeQueries.archiveLatestWal(spec, primary.get())) {
-            top.err()
+            root.err()
                     .println(
                             "pgbaton: "
                                     + primary.get()
@@ -184,12 +184,12 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
 
     private int end(Restoration ended) {
         boolean good = ended.state() == Restoration.State.DONE;
-        if (top.json()) {
-            top.printJson(ended);
+        if (root.json()) {
+            root.printJson(ended);
         } else if (good) {
-            top.out().println("cluster " + cluster + ": restored; " + ended.answer());
+            root.out().println("cluster " + cluster + ": restored; " + ended.answer());
         } else {
-            top.err()
+            root.err()
                     .println(
                             "pgbaton: the restore of "
                                     + cluster
@@ -208,7 +208,7 @@ record InPlaceRestore(Pgbaton top, Store store, String cluster, TypedConfirmatio
      */
     private void backup(String author) {
         try {
-            new EtcdOperations(store, cluster, top.external().clock())
+            new EtcdOperations(store, cluster, root.external().clock())
                     .submit(
                             new OperationRequest.TakeBackup("first backup after a restore", false),
                             author);

@@ -25,9 +25,9 @@ import java.util.Optional;
  * {@code pgbaton restore} without options: shows the possible recovery targets and the estimated
  * recovery times.
  */
-record RestoreChoices(Pgbaton top, Store store, String cluster) {
+record RestoreChoices(Pgbaton root, Store store, String cluster) {
 
-    private static final String HOW =
+    private static final String USAGE_HINT =
             """
             restore a separate copy:    pgbaton restore --to DIRECTORY --time TIME
             restore the cluster itself: pgbaton restore --in-place --time TIME
@@ -39,24 +39,24 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
         tool.check();
         List<TakenBackup> backups =
                 tool.repositories().stream().flatMap(each -> each.list().stream()).toList();
-        if (top.json()) {
-            top.printJson(Map.of("cluster", cluster, "backups", backups));
+        if (root.json()) {
+            root.printJson(Map.of("cluster", cluster, "backups", backups));
             return backups.isEmpty() ? 1 : 0;
         }
         BackupChains chains = new BackupChains(backups);
         Optional<Instant> oldest = oldest(backups);
         if (oldest.isEmpty()) {
-            top.err().println("pgbaton: nothing can be restored yet; run: pgbaton backup now");
+            root.err().println("pgbaton: nothing can be restored yet; run: pgbaton backup now");
             return 1;
         }
-        top.out().println("you can restore to any time since " + Times.since(oldest.get(), now));
+        root.out().println("you can restore to any time since " + Times.since(oldest.get(), now));
         walMissingAlert()
-                .ifPresent(why -> top.out().println("except for a gap in the WAL archive: " + why));
+                .ifPresent(why -> root.out().println("except for a gap in the WAL archive: " + why));
         DeclaredBackup.beforeLastUpgrade(store, cluster)
                 .flatMap(left -> oldest(BackupTool.of(left.backup()).list()))
                 .ifPresent(
                         since ->
-                                top.out()
+                                root.out()
                                         .println(
                                                 "with --to, you can also restore the version before the major upgrade, to any time since "
                                                         + Times.since(since, now)));
@@ -68,7 +68,7 @@ record RestoreChoices(Pgbaton top, Store store, String cluster) {
                                 backup.label() + (chains.isIntact(backup) ? "" : ", DAMAGED"),
                                 (backup.size() >> 20) + " MB",
                                 estimateRestoreTime(backup, backups)));
-        top.out().println("\n" + table + "\n\n" + HOW);
+        root.out().println("\n" + table + "\n\n" + USAGE_HINT);
         return 0;
     }
 

@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
         })
 public final class RestoreCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = "--to",
@@ -111,8 +111,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    public RestoreCommand(Pgbaton top) {
-        this.top = top;
+    public RestoreCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
@@ -120,11 +120,11 @@ public final class RestoreCommand implements Callable<Integer> {
         RecoveryTarget target = targetOptions.target();
         check(target);
         if (to != null && file != null) {
-            return new CopyRestore(top, to, target)
+            return new CopyRestore(root, to, target)
                     .run(DeclaredBackup.of(read(file).spec(), file).spec());
         }
-        try (Store store = top.store()) {
-            String cluster = file == null ? top.cluster(store) : storeClusterFile(store, file);
+        try (Store store = root.store()) {
+            String cluster = file == null ? root.cluster(store) : storeClusterFile(store, file);
             if (cancel) {
                 return inPlace(store, cluster).cancel(author.requester(reason.text()));
             }
@@ -143,17 +143,17 @@ public final class RestoreCommand implements Callable<Integer> {
                         .allow(author.requester(reason.text()), gone, discard);
             }
             return to == null
-                    ? new RestoreChoices(top, store, cluster).show(now())
-                    : new CopyRestore(top, to, target).run(store, cluster);
+                    ? new RestoreChoices(root, store, cluster).show(now())
+                    : new CopyRestore(root, to, target).run(store, cluster);
         }
     }
 
     private InPlaceRestore inPlace(Store store, String cluster) {
-        return new InPlaceRestore(top, store, cluster, confirmation);
+        return new InPlaceRestore(root, store, cluster, confirmation);
     }
 
     private Instant now() {
-        return top.external().clock().instant();
+        return root.external().clock().instant();
     }
 
     private void check(RecoveryTarget target) {

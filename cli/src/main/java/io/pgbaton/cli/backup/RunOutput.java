@@ -12,16 +12,16 @@ import java.util.Optional;
 /** Prints the result of a backup or a drill, as text or as JSON. */
 final class RunOutput {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final String cluster;
     private final RunKind kind;
     private final Progress progress;
 
-    RunOutput(Pgbaton top, String cluster, RunKind kind) {
-        this.top = top;
+    RunOutput(Pgbaton root, String cluster, RunKind kind) {
+        this.root = root;
         this.cluster = cluster;
         this.kind = kind;
-        this.progress = new Progress(top);
+        this.progress = new Progress(root);
     }
 
     /** Prints the current step of a run that has started, once. */
@@ -32,13 +32,13 @@ final class RunOutput {
     /** Prints the result and returns the exit status. */
     int printResult(BackupRun run) {
         boolean good = run.state() == BackupRun.State.DONE;
-        if (top.json()) {
-            top.printJson(run);
+        if (root.json()) {
+            root.printJson(run);
         } else if (good) {
-            top.out().println("cluster " + cluster + ": " + result(run));
+            root.out().println("cluster " + cluster + ": " + result(run));
         } else {
-            top.out().flush();
-            top.err()
+            root.out().flush();
+            root.err()
                     .println(
                             "pgbaton: the %s of %s failed: %s"
                                     .formatted(kind.label(), cluster, run.answer()));

@@ -48,9 +48,9 @@ import picocli.CommandLine.Spec;
         })
 public final class CheckCommand implements Callable<Integer> {
 
-    private static final int NOT_GOOD = 3;
+    private static final int EXIT_WARNINGS = 3;
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Spec private @Nullable CommandSpec spec;
 
@@ -90,8 +90,8 @@ public final class CheckCommand implements Callable<Integer> {
         UNKNOWN
     }
 
-    public CheckCommand(Pgbaton top) {
-        this.top = top;
+    public CheckCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
@@ -107,17 +107,17 @@ public final class CheckCommand implements Callable<Integer> {
         if (connection.promptsFirst()) {
             request =
                     request(
-                            top.external()
+                            root.external()
                                     .promptSecret(question)
-                                    .orElseGet(() -> PasswordPrompt.read(question, top.err())));
+                                    .orElseGet(() -> PasswordPrompt.read(question, root.err())));
         }
-        ClusterCheck.Outcome outcome = top.external().check(request);
+        ClusterCheck.Outcome outcome = root.external().check(request);
         if (outcome instanceof ClusterCheck.Unseen unseen
                 && unseen.password()
                 && connection.promptsOnDemand()) {
-            Optional<String> typed = top.external().promptSecret(question);
+            Optional<String> typed = root.external().promptSecret(question);
             if (typed.isPresent()) {
-                outcome = top.external().check(request(typed.get()));
+                outcome = root.external().check(request(typed.get()));
             }
         }
         return switch (outcome) {
@@ -135,7 +135,7 @@ public final class CheckCommand implements Callable<Integer> {
      */
     private int printHelp() {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
-        command.usage(top.out());
+        command.usage(root.out());
         if (connection.hasOtherOptions()
                 || !command.getParseResult().originalArgs().getLast().equals("-h")) {
             throw new UsageException("nothing was checked, because -h or --host has no value");
@@ -145,18 +145,18 @@ public final class CheckCommand implements Callable<Integer> {
 
     private ClusterCheck.Request request(@Nullable String password) {
         return new ClusterCheck.Request(
-                connection.login(top.external().environment(), password),
+                connection.login(root.external().environment(), password),
                 patroni.access(),
-                top.namedCluster(),
+                root.namedCluster(),
                 allowedDifferences);
     }
 
     private int told(ClusterCheck.Seen seen) {
         CheckReport report = seen.report();
-        if (top.json()) {
-            top.printJson(report);
+        if (root.json()) {
+            root.printJson(report);
         } else {
-            top.out().println(CheckText.of(report));
+            root.out().println(CheckText.of(report));
         }
         if (write != null) {
             write(write, seen.draft());
@@ -166,7 +166,7 @@ public final class CheckCommand implements Callable<Integer> {
         }
         boolean warned = !report.findings().isEmpty() && !accepted.contains(Accepted.WARNING);
         boolean unsure = !report.unknown().isEmpty() && !accepted.contains(Accepted.UNKNOWN);
-        return warned || unsure ? NOT_GOOD : 0;
+        return warned || unsure ? EXIT_WARNINGS : 0;
     }
 
     private void write(Path file, Draft draft) {
@@ -185,8 +185,8 @@ public final class CheckCommand implements Callable<Integer> {
                     file + " cannot be written; check that its directory exists and is writable",
                     e);
         }
-        top.err().println("\n" + file + " was written.");
-        draft.next().forEach(step -> top.err().println("  " + CheckText.sanitize(step)));
+        root.err().println("\n" + file + " was written.");
+        draft.next().forEach(step -> root.err().println("  " + CheckText.sanitize(step)));
     }
 
     private static CommandException exists(Path file) {

@@ -15,7 +15,7 @@ final class CheckText {
     private static final int WIDTH = 100;
 
     /** The closing note on what the check cannot determine through SQL, whatever the role. */
-    private static final String BEYOND =
+    private static final String NOT_CHECKED_NOTE =
             "Not checked: how clients find a new primary, how an old one is fenced, a failover manager's configuration store, whether"
                     + " the servers share a host or a disk, backups, and sessions that lower synchronous_commit themselves.";
 
@@ -32,7 +32,7 @@ final class CheckText {
         if (report.verdict() == CheckReport.Verdict.GOOD) {
             parts.add("No problems were found.");
         }
-        parts.add(wrapped("", BEYOND));
+        parts.add(wrapped("", NOT_CHECKED_NOTE));
         parts.add(wrapped("", "Next step: " + NextStep.of(report)));
         return String.join("\n\n", parts);
     }

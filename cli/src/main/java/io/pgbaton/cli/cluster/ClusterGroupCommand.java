@@ -23,8 +23,8 @@ public final class ClusterGroupCommand implements Runnable {
     private ClusterGroupCommand() {}
 
     /** Returns this command with its subcommand. */
-    public static CommandLine withSubcommands(Pgbaton top) {
-        return new CommandLine(new ClusterGroupCommand()).addSubcommand(new RemoveCommand(top));
+    public static CommandLine withSubcommands(Pgbaton root) {
+        return new CommandLine(new ClusterGroupCommand()).addSubcommand(new RemoveCommand(root));
     }
 
     @Override

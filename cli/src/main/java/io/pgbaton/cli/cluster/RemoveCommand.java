@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         })
 final class RemoveCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(names = "--dry-run", description = "Run the pre-flight checks and change nothing.")
     private boolean dryRun;
@@ -44,14 +44,14 @@ final class RemoveCommand implements Callable<Integer> {
     @Mixin private final Reason reason = new Reason();
     @Mixin private final Author author = new Author();
 
-    RemoveCommand(Pgbaton top) {
-        this.top = top;
+    RemoveCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        CommandServices external = top.external();
-        try (Store store = top.store()) {
+        CommandServices external = root.external();
+        try (Store store = root.store()) {
             String cluster = cluster(store);
             return external.withClusterDialer(
                     dialer ->
@@ -76,17 +76,17 @@ final class RemoveCommand implements Callable<Integer> {
 
     /** Prefers an interrupted removal, whose cluster is no longer declared. */
     private String cluster(Store store) {
-        String named = top.namedCluster();
+        String named = root.namedCluster();
         return ClusterRemoval.interrupted(store).stream()
                 .filter(name -> named == null || named.equals(name))
                 .findFirst()
-                .orElseGet(() -> top.cluster(store));
+                .orElseGet(() -> root.cluster(store));
     }
 
     private int run(String cluster, ClusterRemoval removal) {
         ClusterRemoval.Plan plan = removal.plan();
         if (!plan.blockers().isEmpty()) {
-            if (top.json()) {
+            if (root.json()) {
                 printJson(cluster, "refused", plan);
             }
             throw ClusterRemoval.refused(cluster, plan.blockers());
@@ -95,24 +95,24 @@ final class RemoveCommand implements Callable<Integer> {
             print(cluster, "would be removed", plan);
             return 0;
         }
-        top.err()
+        root.err()
                 .println(
                         "pgbaton: removing cluster "
                                 + cluster
                                 + " ends its failovers, pool updates, scheduled backups and alerts, and deletes its history");
-        confirmation.require(top, cluster);
+        confirmation.require(root, cluster);
         removal.remove(author.name(), reason.text());
         print(cluster, "removed", plan);
         return 0;
     }
 
     private void print(String cluster, String outcome, ClusterRemoval.Plan plan) {
-        if (top.json()) {
+        if (root.json()) {
             printJson(cluster, outcome, plan);
             return;
         }
         List<String> nodes = plan.nodes();
-        top.out()
+        root.out()
                 .println(
                         "cluster "
                                 + cluster
@@ -127,7 +127,7 @@ final class RemoveCommand implements Callable<Integer> {
     }
 
     private void printJson(String cluster, String outcome, ClusterRemoval.Plan plan) {
-        top.printJson(
+        root.printJson(
                 Map.of(
                         "cluster",
                         cluster,

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         })
 public final class EventsCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = {"-f", "--follow"},
@@ -60,23 +60,23 @@ public final class EventsCommand implements Callable<Integer> {
                             + " observations).")
     private List<Topic> topics = List.of();
 
-    public EventsCommand(Pgbaton top) {
-        this.top = top;
+    public EventsCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        Optional<GatewayClient> selected = top.gateway();
+        Optional<GatewayClient> selected = root.gateway();
         if (selected.isEmpty()) {
-            return print(top.external().events(top.brokers()));
+            return print(root.external().events(root.brokers()));
         }
         try (GatewayClient gateway = selected.get()) {
             return print(
                     new GatewayFeed(
                             gateway,
-                            top.namedCluster(),
-                            top.err()::println,
-                            top.external()::sleep));
+                            root.namedCluster(),
+                            root.err()::println,
+                            root.external()::sleep));
         }
     }
 
@@ -85,20 +85,20 @@ public final class EventsCommand implements Callable<Integer> {
                 topics.isEmpty()
                         ? EnumSet.complementOf(EnumSet.of(Topic.OBSERVATIONS))
                         : EnumSet.copyOf(topics);
-        Instant from = since.forEvents(top.external().clock().instant());
-        @Nullable String cluster = top.namedCluster();
+        Instant from = since.forEvents(root.external().clock().instant());
+        @Nullable String cluster = root.namedCluster();
         feed.read(
                 wanted,
                 from,
                 follow,
                 envelope -> {
                     if (cluster == null || cluster.equals(envelope.data().cluster())) {
-                        top.out()
+                        root.out()
                                 .println(
-                                        top.json()
+                                        root.json()
                                                 ? CloudEventLine.of(envelope)
                                                 : EventLine.of(envelope));
-                        top.out().flush();
+                        root.out().flush();
                     }
                 });
         return 0;

@@ -30,7 +30,7 @@ record GatewayFeed(
     private static final long POLL_MILLIS = 500;
 
     /** Behind a load balancer, a gateway that lags can make the next one repeat recent events. */
-    private static final int REMEMBERED = 1000;
+    private static final int REMEMBERED_EVENTS = 1000;
 
     @Override
     public void read(Set<Topic> topics, Instant since, boolean follow, Consumer<Envelope> sink) {
@@ -55,7 +55,7 @@ record GatewayFeed(
             if (!follow) {
                 return;
             }
-            while (printed.size() > REMEMBERED) {
+            while (printed.size() > REMEMBERED_EVENTS) {
                 printed.removeFirst();
             }
             sleep.accept(POLL_MILLIS);

@@ -37,10 +37,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public final class KafkaFeed implements EventFeed {
 
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final int REQUEST_MILLIS = 5_000;
 
-    private static final Map<String, Object> OWN =
+    private static final Map<String, Object> FIXED_SETTINGS =
             Map.of(
                     ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG,
                     StringDeserializer.class,
@@ -134,7 +134,7 @@ public final class KafkaFeed implements EventFeed {
             Set<TopicPartition> partitions,
             Consumer<Envelope> sink) {
         long began = System.nanoTime();
-        while (System.nanoTime() - began < LOOK_EVERY.toNanos()) {
+        while (System.nanoTime() - began < POLL_INTERVAL.toNanos()) {
             if (partitions.isEmpty()) {
                 sleep();
                 continue;
@@ -199,7 +199,7 @@ public final class KafkaFeed implements EventFeed {
         KafkaSettings.cacheHostNames(brokers);
         Map<String, Object> settings = new HashMap<>(brokers.settings());
         settings.keySet().removeIf(name -> name.startsWith("group."));
-        settings.putAll(OWN);
+        settings.putAll(FIXED_SETTINGS);
         int request = Math.max(REQUEST_MILLIS, KafkaSettings.requestMillis(brokers));
         settings.put(ConsumerConfig.REQUEST_TIMEOUT_MS_CONFIG, request);
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, request * 8 / 5);

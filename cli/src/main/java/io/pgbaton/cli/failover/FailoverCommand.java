@@ -67,8 +67,8 @@ public final class FailoverCommand extends OperationCommand {
 
     @Mixin private final Author author = new Author();
 
-    public FailoverCommand(Pgbaton top) {
-        super(top);
+    public FailoverCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

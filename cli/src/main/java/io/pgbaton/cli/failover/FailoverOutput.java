@@ -12,15 +12,15 @@ import java.util.Optional;
 /** Prints the pre-flight report, progress and result of a forced failover, as text or as JSON. */
 final class FailoverOutput {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final String cluster;
     private final JournalSteps steps;
     private String waitsFor = "";
 
-    FailoverOutput(Pgbaton top, String cluster) {
-        this.top = top;
+    FailoverOutput(Pgbaton root, String cluster) {
+        this.root = root;
         this.cluster = cluster;
-        this.steps = new JournalSteps(top);
+        this.steps = new JournalSteps(root);
     }
 
     /**
@@ -36,10 +36,10 @@ final class FailoverOutput {
     /** Prints the planned failover, the state of each node and the possible data loss. */
     void printReport(ForcedFailoverRequest looked) {
         FailoverReport report = looked.report();
-        if (report == null || top.json()) {
+        if (report == null || root.json()) {
             return;
         }
-        top.out()
+        root.out()
                 .println(
                         "cluster %s: forced failover %s -> %s"
                                 .formatted(
@@ -56,9 +56,9 @@ final class FailoverOutput {
                                         line.role(),
                                         line.seen(),
                                         line.end() == null ? "-" : line.end().toString()));
-        top.out().println("\n" + table + "\n");
-        top.out().println(losses(report));
-        top.out().flush();
+        root.out().println("\n" + table + "\n");
+        root.out().println(losses(report));
+        root.out().flush();
     }
 
     private static String losses(FailoverReport report) {
@@ -84,27 +84,27 @@ final class FailoverOutput {
                 .ifPresent(steps::printNewSteps);
         refusal.filter(r -> r.epoch().equals(running.epoch()))
                 .map(r -> r.veto() + ": " + r.reason())
-                .filter(why -> !why.equals(waitsFor) && !top.json())
+                .filter(why -> !why.equals(waitsFor) && !root.json())
                 .ifPresent(
                         why -> {
                             waitsFor = why;
-                            top.out().println("  waiting: " + why);
-                            top.out().flush();
+                            root.out().println("  waiting: " + why);
+                            root.out().flush();
                         });
     }
 
     /** Prints the result and returns the exit status. */
-    int printResult(ForcedFailoverRequest order) {
-        boolean good = order.state() == ForcedFailoverRequest.State.DONE || isFeasible(order);
-        if (top.json()) {
-            top.printJson(order);
+    int printResult(ForcedFailoverRequest request) {
+        boolean good = request.state() == ForcedFailoverRequest.State.DONE || isFeasible(request);
+        if (root.json()) {
+            root.printJson(request);
             return good ? 0 : 1;
         }
-        FailoverReport report = order.report();
-        switch (order.state()) {
-            case DONE -> top.out().println("cluster " + cluster + ": done: " + order.answer());
+        FailoverReport report = request.report();
+        switch (request.state()) {
+            case DONE -> root.out().println("cluster " + cluster + ": done: " + request.answer());
             case CHECKED ->
-                    (good ? top.out() : top.err())
+                    (good ? root.out() : root.err())
                             .println(
                                     good
                                             ? "cluster "
@@ -117,24 +117,24 @@ final class FailoverOutput {
                 if (report != null) {
                     steps.printChecks(report.failedChecks());
                 }
-                tell("was refused, and nothing was changed", order);
+                tell("was refused, and nothing was changed", request);
             }
-            case READOPTED -> tell("was aborted, and the old primary accepts writes again", order);
+            case READOPTED -> tell("was aborted, and the old primary accepts writes again", request);
             case WITHDRAWN ->
                     tell(
                             "was not executed, and the recovery in progress continues without it",
-                            order);
-            case CANCELLED -> tell("was canceled", order);
+                            request);
+            case CANCELLED -> tell("was canceled", request);
             case ASKED, RUNNING ->
-                    throw new IllegalStateException("request has not ended: " + order);
+                    throw new IllegalStateException("request has not ended: " + request);
         }
-        top.out().flush();
+        root.out().flush();
         return good ? 0 : 1;
     }
 
-    private void tell(String what, ForcedFailoverRequest order) {
-        top.err()
+    private void tell(String what, ForcedFailoverRequest request) {
+        root.err()
                 .println(
-                        "pgbaton: the failover of " + cluster + " " + what + ": " + order.answer());
+                        "pgbaton: the failover of " + cluster + " " + what + ": " + request.answer());
     }
 }

@@ -35,8 +35,8 @@ public final class HistoryCommand extends ClusterCommand {
     @Parameters(arity = "0..1", paramLabel = "EPOCH", description = "Show the steps of this epoch.")
     private @Nullable Long epoch;
 
-    public HistoryCommand(Pgbaton top) {
-        super(top);
+    public HistoryCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class HoldCommand extends OperationCommand {
      * The maximum of {@code --for}. For a longer hold, the user omits the option and releases the
      * hold manually.
      */
-    private static final Duration LONGEST = OperationRequest.PlaceHold.LONGEST;
+    private static final Duration MAX_DURATION = OperationRequest.PlaceHold.MAX_DURATION;
 
     @Option(
             names = "--for",
@@ -52,16 +52,16 @@ public final class HoldCommand extends OperationCommand {
 
     @Mixin private final Author author = new Author();
 
-    public HoldCommand(Pgbaton top) {
-        super(top);
+    public HoldCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
     protected void check() {
-        if (length != null && (length.isZero() || length.compareTo(LONGEST) > 0)) {
+        if (length != null && (length.isZero() || length.compareTo(MAX_DURATION) > 0)) {
             throw new UsageException(
                     "--for must be more than 0s and at most "
-                            + Quantity.format(LONGEST)
+                            + Quantity.format(MAX_DURATION)
                             + "; without --for, the hold lasts until it is released");
         }
     }

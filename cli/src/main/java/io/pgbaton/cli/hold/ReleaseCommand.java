@@ -40,8 +40,8 @@ public final class ReleaseCommand extends OperationCommand {
 
     @Mixin private final OptionalReason reason = new OptionalReason();
 
-    public ReleaseCommand(Pgbaton top) {
-        super(top);
+    public ReleaseCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

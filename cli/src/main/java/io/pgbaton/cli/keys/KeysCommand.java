@@ -21,10 +21,10 @@ public final class KeysCommand implements Runnable {
     private KeysCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new KeysCommand())
-                .addSubcommand(new SaveCommand(top))
-                .addSubcommand(new KeysRestoreCommand(top));
+                .addSubcommand(new SaveCommand(root))
+                .addSubcommand(new KeysRestoreCommand(root));
     }
 
     @Override

@@ -46,9 +46,9 @@ final class KeysRestoreCommand implements Callable<Integer> {
     /**
      * The number of keys per transaction. By default, etcd allows at most 128 operations in one.
      */
-    private static final int AT_ONCE = 100;
+    private static final int BATCH_SIZE = 100;
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(paramLabel = "FILE", description = "A file written by pgbaton keys save.")
     private Path file = Path.of("");
@@ -63,15 +63,15 @@ final class KeysRestoreCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    KeysRestoreCommand(Pgbaton top) {
-        this.top = top;
+    KeysRestoreCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
         SavedKeys keys = SavedKeys.read(file);
         TreeSet<String> clusters = clusters(keys);
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             Map<String, Long> there = new TreeMap<>();
             store.list(Key.ROOT)
                     .entries()
@@ -80,14 +80,14 @@ final class KeysRestoreCommand implements Callable<Integer> {
             write(store, changes(keys, clusters, there));
             write(store, auditChanges(store, keys));
         }
-        if (top.json()) {
-            top.printJson(Map.of("keys", keys.values().size(), "clusters", clusters));
+        if (root.json()) {
+            root.printJson(Map.of("keys", keys.values().size(), "clusters", clusters));
             return 0;
         }
-        top.out().println(keys.values().size() + " keys restored, as saved at " + keys.saved());
+        root.out().println(keys.values().size() + " keys restored, as saved at " + keys.saved());
         clusters.forEach(
                 cluster ->
-                        top.out()
+                        root.out()
                                 .println(
                                         "failover is disabled for "
                                                 + cluster
@@ -132,7 +132,7 @@ final class KeysRestoreCommand implements Callable<Integer> {
      */
     private List<Change<?>> changes(
             SavedKeys keys, TreeSet<String> clusters, Map<String, Long> there) {
-        Instant now = top.external().clock().instant();
+        Instant now = root.external().clock().instant();
         List<Change<?>> changes = new ArrayList<>();
         for (String cluster : clusters) {
             Key<RestoredKeysFlag> key = Key.putBack(cluster);
@@ -156,15 +156,15 @@ final class KeysRestoreCommand implements Callable<Integer> {
      * lacks.
      */
     private List<Change<?>> auditChanges(Store store, SavedKeys keys) {
-        Requester by = author.requester(reason.text());
+        Requester requester = author.requester(reason.text());
         OperationRecord restore =
                 OperationRecord.of(
                         OperationType.KEYS_RESTORE,
-                        by,
-                        top.external().clock().instant(),
+                        requester,
+                        root.external().clock().instant(),
                         "saved=" + keys.saved());
         List<Change<?>> changes =
-                new ArrayList<>(new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, by));
+                new ArrayList<>(new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, requester));
         Map<String, JsonNode> missing = new TreeMap<>(keys.audit());
         SavedKeys.auditKeys(store).forEach(entry -> missing.remove(entry.path()));
         missing.forEach(
@@ -178,8 +178,8 @@ final class KeysRestoreCommand implements Callable<Integer> {
     }
 
     private static void write(Store store, List<Change<?>> changes) {
-        for (int from = 0; from < changes.size(); from += AT_ONCE) {
-            int to = Math.min(from + AT_ONCE, changes.size());
+        for (int from = 0; from < changes.size(); from += BATCH_SIZE) {
+            int to = Math.min(from + BATCH_SIZE, changes.size());
             if (ConfirmedWrite.commit(store, changes.subList(from, to)).isEmpty()) {
                 throw new CommandException(
                         "these keys were changed concurrently; "

@@ -20,26 +20,26 @@ import picocli.CommandLine.Parameters;
         footer = {"# Save the keys of all clusters", "pgbaton keys save pgbaton-keys.json"})
 final class SaveCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(paramLabel = "FILE", description = "The file to create; it must not exist.")
     private Path file = Path.of("");
 
-    SaveCommand(Pgbaton top) {
-        this.top = top;
+    SaveCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
         SavedKeys keys;
-        try (Store store = top.store()) {
-            keys = SavedKeys.of(store, top.external().clock().instant());
+        try (Store store = root.store()) {
+            keys = SavedKeys.of(store, root.external().clock().instant());
         }
         keys.write(file);
-        if (top.json()) {
-            top.printJson(Map.of("file", file.toString(), "keys", keys.values().size()));
+        if (root.json()) {
+            root.printJson(Map.of("file", file.toString(), "keys", keys.values().size()));
         } else {
-            top.out().println(keys.values().size() + " keys saved to " + file);
+            root.out().println(keys.values().size() + " keys saved to " + file);
         }
         return 0;
     }

@@ -45,16 +45,16 @@ abstract class DirectionCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
 
-    DirectionCommand(Pgbaton top, ClusterSpec.Engine target) {
-        super(top);
+    DirectionCommand(Pgbaton root, ClusterSpec.Engine target) {
+        super(root);
         this.target = target;
     }
 
     @Override
     protected final int run(Store store, String cluster) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
         ClusterSpec active =
-                keys.declaredFile()
+                snapshot.declaredFile()
                         .read()
                         .orElseThrow(
                                 () ->
@@ -62,13 +62,13 @@ abstract class DirectionCommand extends ClusterCommand {
                                                 "etcd has no cluster file for "
                                                         + cluster
                                                         + "; run pgbaton apply"));
-        Migration migration = keys.value(Migration.key(cluster));
+        Migration migration = snapshot.value(Migration.key(cluster));
         if (migration == null && active.engine() == ClusterSpec.Engine.STREAMING) {
             throw new CommandException(
                     "cluster %s has engine: streaming and was not migrated from Patroni; a migration starts from a cluster with engine: patroni (docs/operate/patroni-migration.md)"
                             .formatted(cluster));
         }
-        if (keys.value(Key.topology(cluster)) == null) {
+        if (snapshot.value(Key.topology(cluster)) == null) {
             throw new CommandException(
                     "pgbaton has not adopted the Patroni cluster %s; see pgbaton status. Patroni must use pgbaton's etcd (etcd3): a separate etcd, Consul, ZooKeeper, Raft and Kubernetes are not supported (docs/operate/patroni-migration.md)"
                             .formatted(cluster));
@@ -77,7 +77,7 @@ abstract class DirectionCommand extends ClusterCommand {
         if (active.engine() == target && (migration == null || migration.finished())) {
             return progress.alreadyFinished();
         }
-        String yaml = targetFile(keys, active, migration);
+        String yaml = targetFile(snapshot, active, migration);
         boolean running =
                 migration != null
                         && migration.target() == target
@@ -97,8 +97,8 @@ abstract class DirectionCommand extends ClusterCommand {
     }
 
     private String targetFile(
-            ClusterSnapshot keys, ClusterSpec active, @Nullable Migration migration) {
-        String current = keys.declaredFile().current().orElseThrow().yaml();
+            ClusterSnapshot snapshot, ClusterSpec active, @Nullable Migration migration) {
+        String current = snapshot.declaredFile().current().orElseThrow().yaml();
         if (active.engine() == target) {
             return current;
         }

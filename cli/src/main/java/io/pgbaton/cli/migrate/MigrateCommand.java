@@ -29,10 +29,10 @@ public final class MigrateCommand implements Runnable {
     private MigrateCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new MigrateCommand())
-                .addSubcommand(new FromPatroni(top))
-                .addSubcommand(new ToPatroni(top));
+                .addSubcommand(new FromPatroni(root))
+                .addSubcommand(new ToPatroni(root));
     }
 
     @Override
@@ -55,8 +55,8 @@ public final class MigrateCommand implements Runnable {
                 "pgbaton migrate from-patroni -f streaming.yaml"
             })
     private static final class FromPatroni extends DirectionCommand {
-        FromPatroni(Pgbaton top) {
-            super(top, ClusterSpec.Engine.STREAMING);
+        FromPatroni(Pgbaton root) {
+            super(root, ClusterSpec.Engine.STREAMING);
         }
     }
 
@@ -66,8 +66,8 @@ public final class MigrateCommand implements Runnable {
             description = {"", RESUMING, "", EXIT},
             footer = {"# Let Patroni perform the failovers again", "pgbaton migrate to-patroni"})
     private static final class ToPatroni extends DirectionCommand {
-        ToPatroni(Pgbaton top) {
-            super(top, ClusterSpec.Engine.PATRONI);
+        ToPatroni(Pgbaton root) {
+            super(root, ClusterSpec.Engine.PATRONI);
         }
     }
 }

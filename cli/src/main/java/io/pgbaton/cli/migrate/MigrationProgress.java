@@ -25,14 +25,14 @@ final class MigrationProgress {
     private static final long POLL_MILLIS = 100;
     private static final int IN_PROGRESS = 3;
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final Store store;
     private final String cluster;
     private final ClusterSpec.Engine target;
     private MigrationRequest.Report report = new MigrationRequest.Report(List.of(), List.of());
 
-    MigrationProgress(Pgbaton top, Store store, String cluster, ClusterSpec.Engine target) {
-        this.top = top;
+    MigrationProgress(Pgbaton root, Store store, String cluster, ClusterSpec.Engine target) {
+        this.root = root;
         this.store = store;
         this.cluster = cluster;
         this.target = target;
@@ -48,14 +48,14 @@ final class MigrationProgress {
         ConfirmedWrite.put(store, key, store.get(key), request);
         report = awaitReport(key, request);
         if (!report.blockers().isEmpty()) {
-            if (top.json()) {
+            if (root.json()) {
                 print("refused", "");
             }
             throw new CommandException(
                     "cluster %s cannot be migrated, and nothing was changed:\n  %s"
                             .formatted(cluster, String.join("\n  ", report.blockers())));
         }
-        report.warnings().forEach(warning -> top.err().println("pgbaton: warning: " + warning));
+        report.warnings().forEach(warning -> root.err().println("pgbaton: warning: " + warning));
     }
 
     private MigrationRequest.Report awaitReport(
@@ -77,7 +77,7 @@ final class MigrationProgress {
                 throw new CommandException(
                         "no coordinator answered the request, so it was withdrawn; check that all coordinators are running this version of pgbaton");
             }
-            top.external().sleep(POLL_MILLIS);
+            root.external().sleep(POLL_MILLIS);
         }
     }
 
@@ -108,7 +108,7 @@ final class MigrationProgress {
             }
             if (!migration.status().isEmpty() && !migration.status().equals(printed)) {
                 printed = migration.status();
-                top.err().println("pgbaton: " + printed);
+                root.err().println("pgbaton: " + printed);
             }
             if (!now().isBefore(end)) {
                 print(
@@ -121,7 +121,7 @@ final class MigrationProgress {
                                         Migration.command(cluster, target)));
                 return IN_PROGRESS;
             }
-            top.external().sleep(POLL_MILLIS);
+            root.external().sleep(POLL_MILLIS);
         }
     }
 
@@ -144,12 +144,12 @@ final class MigrationProgress {
     }
 
     private void print(String outcome, String text) {
-        if (!top.json()) {
-            top.out().println(text);
+        if (!root.json()) {
+            root.out().println(text);
             return;
         }
         Optional<Migration> migration = current();
-        top.printJson(
+        root.printJson(
                 new TreeMap<>(
                         Map.of(
                                 "cluster",
@@ -178,6 +178,6 @@ final class MigrationProgress {
     }
 
     private Instant now() {
-        return top.external().clock().instant();
+        return root.external().clock().instant();
     }
 }

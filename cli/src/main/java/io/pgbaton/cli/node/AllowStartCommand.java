@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         })
 final class AllowStartCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = "--node",
@@ -55,8 +55,8 @@ final class AllowStartCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    AllowStartCommand(Pgbaton top) {
-        this.top = top;
+    AllowStartCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
@@ -67,9 +67,9 @@ final class AllowStartCommand implements Callable<Integer> {
             return asOwner.getAsInt();
         }
         Decision decision =
-                permission.grant(author.name(), reason.text(), top.external().clock().instant());
-        if (top.json()) {
-            top.printJson(
+                permission.grant(author.name(), reason.text(), root.external().clock().instant());
+        if (root.json()) {
+            root.printJson(
                     Map.of(
                             "node",
                             node,
@@ -78,7 +78,7 @@ final class AllowStartCommand implements Callable<Integer> {
                             "why",
                             decision.why()));
         } else {
-            top.out()
+            root.out()
                     .println(
                             (decision.result() == Result.ALLOWED
                                             ? "%s needs no permission to start without etcd: %s"

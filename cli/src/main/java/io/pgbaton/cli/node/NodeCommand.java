@@ -23,10 +23,10 @@ public final class NodeCommand implements Runnable {
     private NodeCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new NodeCommand())
-                .addSubcommand(new PrepareCommand(top))
-                .addSubcommand(new AllowStartCommand(top));
+                .addSubcommand(new PrepareCommand(root))
+                .addSubcommand(new AllowStartCommand(root));
     }
 
     @Override

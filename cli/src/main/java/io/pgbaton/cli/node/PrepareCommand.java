@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         })
 final class PrepareCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = "--node",
@@ -75,19 +75,19 @@ final class PrepareCommand implements Callable<Integer> {
                     "After a site failover, do not save a copy of a data directory with commits that the new active site lacks (docs/operate/sites.md).")
     private boolean discard;
 
-    PrepareCommand(Pgbaton top) {
-        this.top = top;
+    PrepareCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
         PreparationContext context =
                 new PreparationContext(
-                        top::store,
-                        top.namedCluster(),
+                        root::store,
+                        root.namedCluster(),
                         this::cluster,
-                        top.external().clock(),
-                        top.external()::sleep);
+                        root.external().clock(),
+                        root.external()::sleep);
         return new NodePreparation(
                         context, new PrepareOptions(node, data, bin, reclone, discard), this::tell)
                 .run();
@@ -95,14 +95,14 @@ final class PrepareCommand implements Callable<Integer> {
 
     private String cluster(Store store) {
         try {
-            return top.cluster(store);
+            return root.cluster(store);
         } catch (CommandException e) {
             throw new PreparationException(String.valueOf(e.getMessage()), e);
         }
     }
 
     private void tell(String what) {
-        top.err().println("pgbaton: " + node + " " + what);
-        top.err().flush();
+        root.err().println("pgbaton: " + node + " " + what);
+        root.err().flush();
     }
 }

@@ -46,8 +46,8 @@ public final class PodReportCommand extends ClusterCommand {
             description = "Report this state of a long task.")
     private @Nullable String progress;
 
-    public PodReportCommand(Pgbaton top) {
-        super(top);
+    public PodReportCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         })
 public final class PodRestoreCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = "--file",
@@ -55,8 +55,8 @@ public final class PodRestoreCommand implements Callable<Integer> {
 
     @Mixin private final TargetOptions target = new TargetOptions();
 
-    public PodRestoreCommand(Pgbaton top) {
-        this.top = top;
+    public PodRestoreCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class PodRestoreCommand implements Callable<Integer> {
     }
 
     private void print(String line) {
-        top.out().println(line);
-        top.out().flush();
+        root.out().println(line);
+        root.out().flush();
     }
 }

@@ -30,17 +30,17 @@ import picocli.CommandLine.Command;
         footer = {"# Show whether alerts are being delivered", "pgbaton receivers"})
 public final class ReceiversCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    private ReceiversCommand(Pgbaton top) {
-        this.top = top;
+    private ReceiversCommand(Pgbaton root) {
+        this.root = root;
     }
 
     /** Returns this command with its subcommands. */
-    public static CommandLine line(Pgbaton top) {
-        return new CommandLine(new ReceiversCommand(top))
-                .addSubcommand(new RemoveCommand(top))
-                .addSubcommand(new TestCommand(top));
+    public static CommandLine line(Pgbaton root) {
+        return new CommandLine(new ReceiversCommand(root))
+                .addSubcommand(new RemoveCommand(root))
+                .addSubcommand(new TestCommand(root));
     }
 
     /**
@@ -58,19 +58,19 @@ public final class ReceiversCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             List<Line> lines = new ArrayList<>();
             for (Store.RawEntry entry : store.list(ReceiverKeys.declaredPrefix()).entries()) {
                 lines.add(line(store, entry));
             }
-            if (top.json()) {
-                top.printJson(lines);
+            if (root.json()) {
+                root.printJson(lines);
             } else if (lines.isEmpty()) {
-                top.out()
+                root.out()
                         .println(
                                 "no receiver is declared; docs/operate/monitoring.md has an example");
             } else {
-                top.out().println(table(lines));
+                root.out().println(table(lines));
             }
             return 0;
         }
@@ -130,9 +130,9 @@ public final class ReceiversCommand implements Callable<Integer> {
         if (delivery == null) {
             return "nothing sent yet";
         }
-        String trouble = delivery.trouble();
-        return trouble == null
+        String problem = delivery.trouble();
+        return problem == null
                 ? "accepting alerts since " + Times.seconds(delivery.since())
-                : "FAILING since " + Times.seconds(delivery.since()) + ": " + trouble;
+                : "FAILING since " + Times.seconds(delivery.since()) + ": " + problem;
     }
 }

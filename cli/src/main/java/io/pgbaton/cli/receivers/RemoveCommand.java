@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 final class RemoveCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(
             paramLabel = "NAME",
@@ -42,36 +42,36 @@ final class RemoveCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    RemoveCommand(Pgbaton top) {
-        this.top = top;
+    RemoveCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             Key<StoredSpec> key = ReceiverKeys.declared(name);
             Versioned<StoredSpec> declared =
                     store.get(key)
                             .orElseThrow(() -> ReceiversCommand.unknownReceiverError(store, name));
-            Requester by = author.requester(reason.text());
+            Requester requester = author.requester(reason.text());
             OperationRecord removal =
                     OperationRecord.of(
                             OperationType.RECEIVER_REMOVE,
-                            by,
-                            top.external().clock().instant(),
+                            requester,
+                            root.external().clock().instant(),
                             "receiver=" + name);
             if (!new AuditLog(store, AuditLog.GLOBAL)
-                    .commit(removal, by, List.of(Change.delete(key, declared)))) {
+                    .commit(removal, requester, List.of(Change.delete(key, declared)))) {
                 throw new CommandException(
                         "receiver "
                                 + name
                                 + " was changed concurrently; check it with pgbaton receivers,"
                                 + " then run the command again");
             }
-            if (top.json()) {
-                top.printJson(Map.of("receiver", name, "outcome", "removed"));
+            if (root.json()) {
+                root.printJson(Map.of("receiver", name, "outcome", "removed"));
             } else {
-                top.out().println("receiver " + name + " was removed");
+                root.out().println("receiver " + name + " was removed");
             }
             return 0;
         }

@@ -34,7 +34,7 @@ final class TestCommand implements Callable<Integer> {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(
             paramLabel = "NAME",
@@ -43,13 +43,13 @@ final class TestCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    TestCommand(Pgbaton top) {
-        this.top = top;
+    TestCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             if (store.get(ReceiverKeys.declared(name)).isEmpty()) {
                 throw ReceiversCommand.unknownReceiverError(store, name);
             }
@@ -60,15 +60,15 @@ final class TestCommand implements Callable<Integer> {
             if (ConfirmedWrite.put(store, key, store.get(key), asked).isEmpty()) {
                 throw anotherTest();
             }
-            String trouble = answer(store, key, asked).trouble();
-            if (trouble != null) {
+            String problem = answer(store, key, asked).trouble();
+            if (problem != null) {
                 throw new CommandException(
-                        "receiver " + name + " did not accept the test alert: " + trouble);
+                        "receiver " + name + " did not accept the test alert: " + problem);
             }
-            if (top.json()) {
-                top.printJson(Map.of("receiver", name, "outcome", "accepted"));
+            if (root.json()) {
+                root.printJson(Map.of("receiver", name, "outcome", "accepted"));
             } else {
-                top.out()
+                root.out()
                         .println(
                                 "receiver "
                                         + name
@@ -82,7 +82,7 @@ final class TestCommand implements Callable<Integer> {
         Versioned<Sample> last =
                 Wait.every(POLL)
                         .until(
-                                Sample.PATIENCE,
+                                Sample.TIMEOUT,
                                 () ->
                                         store.get(key)
                                                 .filter(
@@ -95,7 +95,7 @@ final class TestCommand implements Callable<Integer> {
         if (last.value().answered() == null) {
             throw new CommandException(
                     "no gateway sent the test alert within %d s; check that a gateway of this version is running: curl http://HOST:8080/q/health/ready"
-                            .formatted(Sample.PATIENCE.toSeconds()));
+                            .formatted(Sample.TIMEOUT.toSeconds()));
         }
         ConfirmedWrite.commit(store, Change.delete(key, last));
         return last.value();

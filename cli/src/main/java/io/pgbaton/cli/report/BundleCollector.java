@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects one support bundle. A source that fails is noted, and does not affect the others. */
 final class BundleCollector {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final Instant since;
     private final Instant now;
     private final List<String> missing = new ArrayList<>();
@@ -42,10 +42,10 @@ final class BundleCollector {
     /** The monitors' answers by their addresses, because each answer covers all clusters. */
     private final Map<List<String>, Map<String, MonitorReport>> answers = new HashMap<>();
 
-    BundleCollector(Pgbaton top, Instant since) {
-        this.top = top;
+    BundleCollector(Pgbaton root, Instant since) {
+        this.root = root;
         this.since = since;
-        this.now = top.external().clock().instant();
+        this.now = root.external().clock().instant();
     }
 
     SupportBundle collect() {
@@ -53,9 +53,9 @@ final class BundleCollector {
         versions.put("java", Runtime.version().toString());
         versions.put("os", System.getProperty("os.name") + " " + System.getProperty("os.version"));
         List<StoreMember> members = List.of();
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             Collection<String> names =
-                    top.namedCluster() == null ? top.clusters(store) : List.of(top.cluster(store));
+                    root.namedCluster() == null ? root.clusters(store) : List.of(root.cluster(store));
             names.forEach(name -> addCluster(store, name));
             members = store.members();
         } catch (StoreUnavailable e) {
@@ -89,7 +89,7 @@ final class BundleCollector {
                         + why.getMessage());
         clusters.clear();
         new StatusReader(this::observe, now)
-                .readWithoutEtcd(top.monitors(), top.namedCluster())
+                .readWithoutEtcd(root.monitors(), root.namedCluster())
                 .forEach(
                         status ->
                                 clusters.add(new SupportBundle.Cluster(status, null, null, null)));
@@ -112,7 +112,7 @@ final class BundleCollector {
     }
 
     private Map<String, MonitorReport> observe(List<String> addresses) {
-        Map<String, MonitorReport> reports = answers.computeIfAbsent(addresses, top::observations);
+        Map<String, MonitorReport> reports = answers.computeIfAbsent(addresses, root::observations);
         reports.values().forEach(this::addVersions);
         return reports;
     }
@@ -136,8 +136,8 @@ final class BundleCollector {
     private List<JsonNode> events() {
         List<JsonNode> events = new ArrayList<>();
         try {
-            top.external()
-                    .events(top.brokers())
+            root.external()
+                    .events(root.brokers())
                     .read(
                             EnumSet.complementOf(EnumSet.of(Topic.OBSERVATIONS)),
                             since,
@@ -154,6 +154,6 @@ final class BundleCollector {
     }
 
     private boolean isSelected(String cluster) {
-        return top.namedCluster() == null || cluster.equals(top.namedCluster());
+        return root.namedCluster() == null || cluster.equals(root.namedCluster());
     }
 }

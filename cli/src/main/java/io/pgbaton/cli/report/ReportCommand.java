@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ReportCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(
             paramLabel = "FILE",
@@ -45,26 +45,26 @@ public final class ReportCommand implements Callable<Integer> {
                     "Include the events and audit entries since this time, or of a period such as 2h (default: 1d).")
     private SinceOption since = new SinceOption.Back(Duration.ofDays(1));
 
-    public ReportCommand(Pgbaton top) {
-        this.top = top;
+    public ReportCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
         SupportBundle bundle =
-                new BundleCollector(top, since.forEvents(top.external().clock().instant()))
+                new BundleCollector(root, since.forEvents(root.external().clock().instant()))
                         .collect();
         JsonNode redacted = Redaction.of(bundle);
-        bundle.missing().forEach(part -> top.err().println("pgbaton: warning: " + part));
+        bundle.missing().forEach(part -> root.err().println("pgbaton: warning: " + part));
         if (file.toString().equals("-")) {
-            top.printJson(redacted);
+            root.printJson(redacted);
             return 0;
         }
         PrivateFile.create(file, redacted.toPrettyString() + "\n");
-        if (top.json()) {
-            top.printJson(Map.of("file", file.toString(), "missing", bundle.missing()));
+        if (root.json()) {
+            root.printJson(Map.of("file", file.toString(), "missing", bundle.missing()));
         } else {
-            top.out().println("support bundle written to " + file);
+            root.out().println("support bundle written to " + file);
         }
         return 0;
     }

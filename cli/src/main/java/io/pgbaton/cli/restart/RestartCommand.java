@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         })
 public final class RestartCommand extends OperationCommand {
 
-    private final Map<String, RestartRequest.Step> told = new HashMap<>();
+    private final Map<String, RestartRequest.Step> reported = new HashMap<>();
 
     @Option(
             names = "--node",
@@ -70,8 +70,8 @@ public final class RestartCommand extends OperationCommand {
 
     @Mixin private final Author author = new Author();
 
-    public RestartCommand(Pgbaton top) {
-        super(top);
+    public RestartCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
@@ -107,7 +107,7 @@ public final class RestartCommand extends OperationCommand {
             return;
         }
         for (RestartStep stop : request.stops()) {
-            if (stop.step() != told.put(stop.node(), stop.step())) {
+            if (stop.step() != reported.put(stop.node(), stop.step())) {
                 top().out().println("  " + line(stop));
             }
         }
@@ -138,7 +138,7 @@ public final class RestartCommand extends OperationCommand {
         }
         progress(request);
         String answer = request.answer();
-        String said =
+        String output =
                 switch (request.state()) {
                     case DONE -> answer == null ? "every node is back in sync" : answer;
                     case CHECKED ->
@@ -154,7 +154,7 @@ public final class RestartCommand extends OperationCommand {
                             throw new IllegalStateException("request has not ended: " + request);
                 };
         (good ? top().out() : top().err())
-                .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + said);
+                .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + output);
         return good ? 0 : 1;
     }
 }

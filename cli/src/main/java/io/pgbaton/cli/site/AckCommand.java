@@ -24,15 +24,15 @@ final class AckCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
 
-    AckCommand(Pgbaton top) {
-        super(top);
+    AckCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
     protected int run(Store store, String cluster) {
-        SiteRequests orders = new SiteRequests(store, cluster, this::now);
-        Sites sites = orders.sites();
-        List<Rejoin> seen = orders.acknowledge(author.requester(reason.text()));
+        SiteRequests requests = new SiteRequests(store, cluster, this::now);
+        Sites sites = requests.sites();
+        List<Rejoin> seen = requests.acknowledge(author.requester(reason.text()));
         if (top().json()) {
             top().printJson(seen);
         } else if (seen.isEmpty()) {

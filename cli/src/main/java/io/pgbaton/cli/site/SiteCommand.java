@@ -29,11 +29,11 @@ public final class SiteCommand implements Runnable {
     private SiteCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new SiteCommand())
-                .addSubcommand(new SiteStatusCommand(top))
-                .addSubcommand(new TakeCommand(top))
-                .addSubcommand(new AckCommand(top));
+                .addSubcommand(new SiteStatusCommand(root))
+                .addSubcommand(new TakeCommand(root))
+                .addSubcommand(new AckCommand(root));
     }
 
     @Override

@@ -30,8 +30,8 @@ import picocli.CommandLine.Command;
             "pgbaton site status --etcd 10.0.2.41:2379"
         })
 final class SiteStatusCommand extends ClusterCommand {
-    SiteStatusCommand(Pgbaton top) {
-        super(top);
+    SiteStatusCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

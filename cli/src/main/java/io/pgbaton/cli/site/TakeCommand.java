@@ -78,9 +78,9 @@ final class TakeCommand extends ClusterCommand {
     private final JournalSteps steps;
     private final Set<String> reported = new HashSet<>();
 
-    TakeCommand(Pgbaton top) {
-        super(top);
-        this.steps = new JournalSteps(top);
+    TakeCommand(Pgbaton root) {
+        super(root);
+        this.steps = new JournalSteps(root);
     }
 
     @Override
@@ -95,28 +95,28 @@ final class TakeCommand extends ClusterCommand {
 
     @Override
     protected int run(Store store, String cluster) {
-        SiteRequests orders = new SiteRequests(store, cluster, this::now);
-        String here = orders.sites().here();
+        SiteRequests requests = new SiteRequests(store, cluster, this::now);
+        String here = requests.sites().here();
         SiteActivationRequest.Force forced =
                 !force || reason == null ? null : new SiteActivationRequest.Force(reason, fenced);
-        SiteActivationRequest first = take(orders, dryRun || force, forced);
+        SiteActivationRequest first = take(requests, dryRun || force, forced);
         if (!force || dryRun || !could(first)) {
             return end(first, here);
         }
         TypedConfirmation.require(top(), confirm, "site", here);
-        return end(take(orders, false, forced), here);
+        return end(take(requests, false, forced), here);
     }
 
     private SiteActivationRequest take(
-            SiteRequests orders, boolean onlyLook, SiteActivationRequest.@Nullable Force forced) {
+            SiteRequests requests, boolean dryRun, SiteActivationRequest.@Nullable Force forced) {
         SiteActivationRequest ended =
-                orders.requestActivation(
+                requests.requestActivation(
                         author.requester(reason),
-                        onlyLook,
+                        dryRun,
                         forced,
-                        (order, journal) -> {
-                            printReport(order);
-                            journal.filter(begun -> !begun.began().isBefore(order.asked()))
+                        (request, journal) -> {
+                            printReport(request);
+                            journal.filter(begun -> !begun.began().isBefore(request.asked()))
                                     .ifPresent(steps::printNewSteps);
                         },
                         top().external()::sleep);
@@ -125,11 +125,11 @@ final class TakeCommand extends ClusterCommand {
     }
 
     /** Prints each pre-flight check once, and all of them again if the request is refused. */
-    private void printReport(SiteActivationRequest order) {
+    private void printReport(SiteActivationRequest request) {
         if (!top().json()) {
-            boolean refused = order.state() == SiteActivationRequest.State.REFUSED;
+            boolean refused = request.state() == SiteActivationRequest.State.REFUSED;
             List<SwitchoverReport.Check> due =
-                    order.checks().stream()
+                    request.checks().stream()
                             .filter(check -> refused || !reported.contains(check.name()))
                             .toList();
             steps.printChecks(due);
@@ -137,25 +137,25 @@ final class TakeCommand extends ClusterCommand {
         }
     }
 
-    private static boolean could(SiteActivationRequest order) {
-        return order.state() == SiteActivationRequest.State.CHECKED && order.allChecksPassed();
+    private static boolean could(SiteActivationRequest request) {
+        return request.state() == SiteActivationRequest.State.CHECKED && request.allChecksPassed();
     }
 
-    private int end(SiteActivationRequest order, String here) {
-        boolean good = order.state() == SiteActivationRequest.State.DONE || could(order);
+    private int end(SiteActivationRequest request, String here) {
+        boolean good = request.state() == SiteActivationRequest.State.DONE || could(request);
         if (top().json()) {
-            top().printJson(order);
+            top().printJson(request);
         } else if (good) {
             top().out()
                     .println(
-                            order.state() == SiteActivationRequest.State.DONE
-                                    ? done(order)
+                            request.state() == SiteActivationRequest.State.DONE
+                                    ? done(request)
                                     : "no known blockers prevent site "
                                             + here
                                             + " from becoming active");
         } else {
             String what =
-                    order.state() == SiteActivationRequest.State.GIVEN_UP
+                    request.state() == SiteActivationRequest.State.GIVEN_UP
                             ? "did not become active"
                             : "cannot become active, and nothing was changed";
             top().err()
@@ -165,21 +165,21 @@ final class TakeCommand extends ClusterCommand {
                                             here,
                                             what,
                                             Objects.requireNonNullElseGet(
-                                                    order.answer(), () -> objections(order))));
+                                                    request.answer(), () -> objections(request))));
         }
         return good ? 0 : 1;
     }
 
-    private static String done(SiteActivationRequest order) {
-        return order.answer()
-                + order.checks().stream()
+    private static String done(SiteActivationRequest request) {
+        return request.answer()
+                + request.checks().stream()
                         .filter(check -> check.name().equals(SiteActivationRequest.LOST))
                         .map(check -> "\ndata loss: " + check.detail())
                         .collect(Collectors.joining());
     }
 
-    private static String objections(SiteActivationRequest order) {
-        return order.checks().stream()
+    private static String objections(SiteActivationRequest request) {
+        return request.checks().stream()
                 .filter(check -> !check.passed())
                 .map(SwitchoverReport.Check::detail)
                 .collect(Collectors.joining("; "));

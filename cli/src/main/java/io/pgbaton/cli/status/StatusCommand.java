@@ -41,9 +41,9 @@ import picocli.CommandLine.Option;
         })
 public final class StatusCommand implements Callable<Integer> {
 
-    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Option(
             names = "--wait",
@@ -53,20 +53,20 @@ public final class StatusCommand implements Callable<Integer> {
                             + " hold or operation in progress. Otherwise print the reasons and exit with status 1. 0s checks once.")
     private @Nullable Duration wait;
 
-    public StatusCommand(Pgbaton top) {
-        this.top = top;
+    public StatusCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        Optional<GatewayClient> selected = top.gateway();
+        Optional<GatewayClient> selected = root.gateway();
         if (selected.isPresent()) {
             try (GatewayClient gateway = selected.get()) {
-                return show(() -> gateway.status(gateway.cluster(top.namedCluster())));
+                return show(() -> gateway.status(gateway.cluster(root.namedCluster())));
             }
         }
-        try (Store store = top.store()) {
-            return show(() -> reader().read(store, top.cluster(store)));
+        try (Store store = root.store()) {
+            return show(() -> reader().read(store, root.cluster(store)));
         } catch (StoreUnavailable e) {
             return withoutStore(e);
         }
@@ -74,14 +74,14 @@ public final class StatusCommand implements Callable<Integer> {
 
     private int show(Supplier<ClusterStatus> source) {
         ClusterStatus status = wait == null ? source.get() : awaitHealthy(source, wait);
-        if (top.json()) {
-            top.printJson(status);
+        if (root.json()) {
+            root.printJson(status);
         } else {
-            top.out().println(StatusText.of(status));
+            root.out().println(StatusText.of(status));
         }
         if (!status.quorum()) {
-            top.out().flush();
-            top.err().println("pgbaton: " + StatusText.NO_QUORUM);
+            root.out().flush();
+            root.err().println("pgbaton: " + StatusText.NO_QUORUM);
             return 1;
         }
         return wait == null ? 0 : judged(status);
@@ -91,10 +91,10 @@ public final class StatusCommand implements Callable<Integer> {
      * Polls until the cluster is healthy or the time is up, and returns the last status. Tolerates
      * an outage of etcd or the gateway before the last poll.
      */
-    private ClusterStatus awaitHealthy(Supplier<ClusterStatus> source, Duration patience) {
-        Instant end = top.external().clock().instant().plus(patience);
+    private ClusterStatus awaitHealthy(Supplier<ClusterStatus> source, Duration timeout) {
+        Instant end = root.external().clock().instant().plus(timeout);
         while (true) {
-            boolean last = !top.external().clock().instant().isBefore(end);
+            boolean last = !root.external().clock().instant().isBefore(end);
             try {
                 ClusterStatus status = source.get();
                 if (last || (status.quorum() && HealthProblems.of(status).isEmpty())) {
@@ -109,7 +109,7 @@ public final class StatusCommand implements Callable<Integer> {
                     throw e;
                 }
             }
-            top.external().sleep(LOOK_EVERY_MILLIS);
+            root.external().sleep(POLL_MILLIS);
         }
     }
 
@@ -118,43 +118,43 @@ public final class StatusCommand implements Callable<Integer> {
         if (shortcomings.isEmpty()) {
             return 0;
         }
-        top.out().flush();
-        top.err().println("pgbaton: cluster " + status.cluster() + " is not healthy:");
-        shortcomings.forEach(line -> top.err().println("  " + line));
+        root.out().flush();
+        root.err().println("pgbaton: cluster " + status.cluster() + " is not healthy:");
+        shortcomings.forEach(line -> root.err().println("  " + line));
         return 1;
     }
 
     private StatusReader reader() {
-        return new StatusReader(top::observations, top.external().clock().instant());
+        return new StatusReader(root::observations, root.external().clock().instant());
     }
 
     private int withoutStore(StoreUnavailable why) {
         StatusReader reader = reader();
-        List<ClusterStatus> seen = reader.readWithoutEtcd(top.monitors(), top.namedCluster());
-        if (top.json()) {
-            seen.forEach(top::printJson);
+        List<ClusterStatus> seen = reader.readWithoutEtcd(root.monitors(), root.namedCluster());
+        if (root.json()) {
+            seen.forEach(root::printJson);
         } else {
-            seen.forEach(status -> top.out().println(StatusText.of(status) + "\n"));
+            seen.forEach(status -> root.out().println(StatusText.of(status) + "\n"));
         }
-        top.out().flush();
+        root.out().flush();
         if (why instanceof StoreAccessDenied) {
-            top.err().println("pgbaton: etcd: " + why.getMessage());
+            root.err().println("pgbaton: etcd: " + why.getMessage());
         } else {
-            top.err().println("pgbaton: " + StatusText.NO_QUORUM);
-            top.err()
+            root.err().println("pgbaton: " + StatusText.NO_QUORUM);
+            root.err()
                     .println(
                             "tried: "
-                                    + String.join(",", top.etcd())
+                                    + String.join(",", root.etcd())
                                     + "; start the etcd members, or correct --etcd");
         }
-        if (top.monitors().isEmpty()) {
-            top.err()
+        if (root.monitors().isEmpty()) {
+            root.err()
                     .println(
                             "to see the nodes without etcd, list the health-monitors in --monitors"
                                     + " host:port,host:port or in PGBATON_MONITORS");
         } else if (seen.isEmpty()) {
-            reader.notes().forEach(top.err()::println);
-            top.err()
+            reader.notes().forEach(root.err()::println);
+            root.err()
                     .println(
                             "no health-monitor reported a cluster; list running ones in --monitors host:port");
         }

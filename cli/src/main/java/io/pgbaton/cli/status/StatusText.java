@@ -67,9 +67,9 @@ final class StatusText {
     private static List<String> summary(ClusterStatus status) {
         List<String> lines = new ArrayList<>();
         lines.add(Headline.of(status).text());
-        FailureForecast outlook = status.outlook();
-        if (outlook != null) {
-            lines.addAll(outlook.describe());
+        FailureForecast forecast = status.outlook();
+        if (forecast != null) {
+            lines.addAll(forecast.describe());
         }
         return lines;
     }

@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 /** The options for transactions that run during a switchover; a mixin. */
 final class DrainOptions {
 
-    private static final Duration DEFAULT = OperationRequest.Switchover.SHORTEST_DRAIN;
-    private static final Duration LONGEST = OperationRequest.Switchover.LONGEST_DRAIN;
+    private static final Duration DEFAULT = OperationRequest.Switchover.MIN_DRAIN;
+    private static final Duration MAX_TIMEOUT = OperationRequest.Switchover.MAX_DRAIN;
 
     @Option(
             names = "--drain-timeout",
@@ -39,10 +39,10 @@ final class DrainOptions {
         if (timeout == null) {
             return terminate ? new SwitchoverRequest.Drain(DEFAULT.toMillis(), true) : null;
         }
-        if (timeout.compareTo(DEFAULT) < 0 || timeout.compareTo(LONGEST) > 0) {
+        if (timeout.compareTo(DEFAULT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw new UsageException(
                     "--drain-timeout must be between %s and %s"
-                            .formatted(Quantity.format(DEFAULT), Quantity.format(LONGEST)));
+                            .formatted(Quantity.format(DEFAULT), Quantity.format(MAX_TIMEOUT)));
         }
         return new SwitchoverRequest.Drain(timeout.toMillis(), terminate);
     }

@@ -10,7 +10,7 @@ final class GracefulShutdown {
      * How long the shutdown waits: longer than it can take to stop the writers and drop their
      * table.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private GracefulShutdown() {}
 
@@ -28,7 +28,7 @@ final class GracefulShutdown {
                         () -> {
                             interrupt.run();
                             try {
-                                worker.join(PATIENCE);
+                                worker.join(TIMEOUT);
                             } catch (InterruptedException e) {
                                 Thread.currentThread().interrupt();
                             }

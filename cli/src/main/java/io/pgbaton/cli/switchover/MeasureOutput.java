@@ -13,43 +13,43 @@ import java.util.Optional;
 /** Prints the progress and results of {@code switchover --measure}, as text or as JSON. */
 final class MeasureOutput implements Measurement.Listener {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final String cluster;
     private final SwitchoverOutput switchover;
 
-    MeasureOutput(Pgbaton top, String cluster) {
-        this.top = top;
+    MeasureOutput(Pgbaton root, String cluster) {
+        this.root = root;
         this.cluster = cluster;
-        this.switchover = new SwitchoverOutput(top, cluster);
+        this.switchover = new SwitchoverOutput(root, cluster);
     }
 
     @Override
     public void onWritersStarted(String table, String primary) {
-        if (!top.json()) {
-            top.out().println("cluster %s: writing to %s on %s".formatted(cluster, table, primary));
+        if (!root.json()) {
+            root.out().println("cluster %s: writing to %s on %s".formatted(cluster, table, primary));
         }
     }
 
     @Override
     public void progress(SwitchoverRequest request, Optional<Journal> journal) {
         switchover.printProgress(request, journal);
-        if (!top.json() && request.state() == SwitchoverRequest.State.DONE) {
+        if (!root.json() && request.state() == SwitchoverRequest.State.DONE) {
             switchover.printResult(request);
         }
     }
 
     /** Prints the measurements and returns the exit status. */
     int printResult(MeasuredSwitchover measured) {
-        if (top.json()) {
-            top.printJson(measured);
+        if (root.json()) {
+            root.printJson(measured);
         } else {
-            lines(measured).forEach(top.out()::println);
+            lines(measured).forEach(root.out()::println);
         }
-        top.out().flush();
+        root.out().flush();
         if (measured.passed()) {
             return 0;
         }
-        top.err().println("pgbaton: " + String.join("; ", measured.problems()));
+        root.err().println("pgbaton: " + String.join("; ", measured.problems()));
         return 1;
     }
 
@@ -103,11 +103,11 @@ final class MeasureOutput implements Measurement.Listener {
 
     private static void errors(ClientFigures seen, boolean login, List<String> lines) {
         seen.errors().stream()
-                .filter(told -> told.login() == login)
+                .filter(reported -> reported.login() == login)
                 .forEach(
-                        told ->
+                        reported ->
                                 lines.add(
                                         "           %s x %s"
-                                                .formatted(told.count(), told.message())));
+                                                .formatted(reported.count(), reported.message())));
     }
 }

@@ -73,12 +73,12 @@ public final class SwitchoverCommand extends OperationCommand {
     @Mixin private final Author author = new Author();
 
     /** With --measure, {@link #check} sets this field and {@link #limits}. */
-    private @Nullable ClientEndpoint door;
+    private @Nullable ClientEndpoint endpoint;
 
     private @Nullable Limits limits;
 
-    public SwitchoverCommand(Pgbaton top) {
-        super(top);
+    public SwitchoverCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
@@ -101,7 +101,7 @@ public final class SwitchoverCommand extends OperationCommand {
                         "--measure switches over immediately and cannot be combined with --at, --dry-run or --cancel");
             }
             limits = measure.limits();
-            door = measure.clientEndpoint(top().external().environment());
+            endpoint = measure.clientEndpoint(top().external().environment());
         }
     }
 
@@ -139,7 +139,7 @@ public final class SwitchoverCommand extends OperationCommand {
         Measurement measurement =
                 new Measurement(
                         new Measurement.Cluster(cluster, store, top()::observations, this::now),
-                        Objects.requireNonNull(door),
+                        Objects.requireNonNull(endpoint),
                         dialer,
                         Objects.requireNonNull(limits));
         MeasureOutput output = new MeasureOutput(top(), cluster);

@@ -10,15 +10,15 @@ import java.util.Optional;
 /** Prints the pre-flight report, progress and result of a switchover, as text or as JSON. */
 final class SwitchoverOutput {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final String cluster;
     private final JournalSteps steps;
     private boolean reported;
 
-    SwitchoverOutput(Pgbaton top, String cluster) {
-        this.top = top;
+    SwitchoverOutput(Pgbaton root, String cluster) {
+        this.root = root;
         this.cluster = cluster;
-        this.steps = new JournalSteps(top);
+        this.steps = new JournalSteps(root);
     }
 
     /** Returns whether a dry run found no blockers. */
@@ -38,11 +38,11 @@ final class SwitchoverOutput {
     /** Prints the pre-flight report, unless it was already printed. */
     void printReport(SwitchoverRequest request) {
         SwitchoverReport report = request.report();
-        if (reported || report == null || top.json()) {
+        if (reported || report == null || root.json()) {
             return;
         }
         reported = true;
-        top.out()
+        root.out()
                 .println(
                         "cluster %s: %s -> %s"
                                 .formatted(
@@ -55,22 +55,22 @@ final class SwitchoverOutput {
     /** Prints the result and returns the exit status. */
     int printResult(SwitchoverRequest request) {
         boolean good = request.state() == SwitchoverRequest.State.DONE || isFeasible(request);
-        if (top.json()) {
-            top.printJson(request);
+        if (root.json()) {
+            root.printJson(request);
             return good ? 0 : 1;
         }
         printReport(request);
-        top.out().flush();
+        root.out().flush();
         SwitchoverReport report = request.report();
         String to = report == null ? null : report.to();
         switch (request.state()) {
             case DONE ->
-                    top.out()
+                    root.out()
                             .println(
                                     "cluster %s: %s is primary in epoch %s"
                                             .formatted(cluster, to, request.epoch()));
             case CHECKED ->
-                    (good ? top.out() : top.err())
+                    (good ? root.out() : root.err())
                             .println(
                                     good
                                             ? "cluster %s: no%s blockers for a switchover"
@@ -94,7 +94,7 @@ final class SwitchoverOutput {
     }
 
     private void tell(String what, SwitchoverRequest request) {
-        top.err()
+        root.err()
                 .println(
                         "pgbaton: the switchover of "
                                 + cluster

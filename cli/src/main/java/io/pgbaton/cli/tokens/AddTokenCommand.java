@@ -40,7 +40,7 @@ final class AddTokenCommand implements Callable<Integer> {
     /** The syntax of the names of tokens, and of clusters. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(
             paramLabel = "NAME",
@@ -76,19 +76,19 @@ final class AddTokenCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    AddTokenCommand(Pgbaton top) {
-        this.top = top;
+    AddTokenCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
         List<String> named =
-                Stream.concat(clusters.stream(), Stream.ofNullable(top.namedCluster()))
+                Stream.concat(clusters.stream(), Stream.ofNullable(root.namedCluster()))
                         .distinct()
                         .sorted()
                         .toList();
         check(named);
-        Instant now = top.external().clock().instant();
+        Instant now = root.external().clock().instant();
         ApiToken token =
                 new ApiToken(
                         name,
@@ -98,7 +98,7 @@ final class AddTokenCommand implements Callable<Integer> {
                         now,
                         lifetime == null ? null : now.plus(lifetime),
                         null);
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             String secret =
                     new ApiTokens(store)
                             .add(token, author.requester(reason.text()))
@@ -107,16 +107,16 @@ final class AddTokenCommand implements Callable<Integer> {
                                             new CommandException(
                                                     "a token named %s already exists; choose another name, or run: pgbaton tokens revoke %s"
                                                             .formatted(name, name)));
-            if (top.json()) {
-                top.printJson(Map.of("name", name, "token", secret));
+            if (root.json()) {
+                root.printJson(Map.of("name", name, "token", secret));
             } else {
-                top.out().println(secret);
+                root.out().println(secret);
             }
             named.stream()
                     .filter(cluster -> DeclaredFile.of(store, cluster).current().isEmpty())
                     .forEach(
                             cluster ->
-                                    top.err()
+                                    root.err()
                                             .println(
                                                     "pgbaton: warning: cluster "
                                                             + cluster

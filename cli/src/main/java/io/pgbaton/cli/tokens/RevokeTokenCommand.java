@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footer = {"# Revoke the token ci", "pgbaton tokens revoke ci"})
 final class RevokeTokenCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
     @Parameters(paramLabel = "NAME", description = "The token's name, as listed by pgbaton tokens.")
     private String name = "";
@@ -28,26 +28,26 @@ final class RevokeTokenCommand implements Callable<Integer> {
 
     @Mixin private final Author author = new Author();
 
-    RevokeTokenCommand(Pgbaton top) {
-        this.top = top;
+    RevokeTokenCommand(Pgbaton root) {
+        this.root = root;
     }
 
     @Override
     public Integer call() {
-        try (Store store = top.store()) {
+        try (Store store = root.store()) {
             if (!new ApiTokens(store)
                     .revoke(
                             name,
                             author.requester(reason.text()),
-                            top.external().clock().instant())) {
+                            root.external().clock().instant())) {
                 throw new CommandException(
                         "there is no token with this name; to list the tokens, run: pgbaton tokens");
             }
         }
-        if (top.json()) {
-            top.printJson(Map.of("name", name, "outcome", "revoked"));
+        if (root.json()) {
+            root.printJson(Map.of("name", name, "outcome", "revoked"));
         } else {
-            top.out().println("token " + name + " was revoked");
+            root.out().println("token " + name + " was revoked");
         }
         return 0;
     }

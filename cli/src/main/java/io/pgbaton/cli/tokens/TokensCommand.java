@@ -20,23 +20,23 @@ import picocli.CommandLine.Command;
         footer = {"# List the tokens", "pgbaton tokens"})
 public final class TokensCommand implements Callable<Integer> {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
 
-    private TokensCommand(Pgbaton top) {
-        this.top = top;
+    private TokensCommand(Pgbaton root) {
+        this.root = root;
     }
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
-        return new CommandLine(new TokensCommand(top))
-                .addSubcommand(new AddTokenCommand(top))
-                .addSubcommand(new ListTokens(top))
-                .addSubcommand(new RevokeTokenCommand(top));
+    public static CommandLine withSubcommands(Pgbaton root) {
+        return new CommandLine(new TokensCommand(root))
+                .addSubcommand(new AddTokenCommand(root))
+                .addSubcommand(new ListTokens(root))
+                .addSubcommand(new RevokeTokenCommand(root));
     }
 
     @Override
     public Integer call() {
-        return new ListTokens(top).call();
+        return new ListTokens(root).call();
     }
 
     /** {@code pgbaton tokens list}. */
@@ -46,20 +46,20 @@ public final class TokensCommand implements Callable<Integer> {
             footer = {"# List the tokens as JSON", "pgbaton tokens list --json"})
     static final class ListTokens implements Callable<Integer> {
 
-        private final Pgbaton top;
+        private final Pgbaton root;
 
-        ListTokens(Pgbaton top) {
-            this.top = top;
+        ListTokens(Pgbaton root) {
+            this.root = root;
         }
 
         @Override
         public Integer call() {
             List<ApiToken> tokens;
-            try (Store store = top.store()) {
+            try (Store store = root.store()) {
                 tokens = new ApiTokens(store).list();
             }
-            if (top.json()) {
-                top.printJson(tokens);
+            if (root.json()) {
+                root.printJson(tokens);
                 return 0;
             }
             Table table = new Table("NAME", "ROLE", "CLUSTERS", "CREATED", "BY", "EXPIRES");
@@ -72,7 +72,7 @@ public final class TokensCommand implements Callable<Integer> {
                                     Times.seconds(token.created()),
                                     token.author(),
                                     expiry(token)));
-            top.out()
+            root.out()
                     .println(
                             tokens.isEmpty()
                                     ? "there are no tokens; to create one, see: pgbaton tokens add --help"
@@ -85,7 +85,7 @@ public final class TokensCommand implements Callable<Integer> {
             return expires == null
                     ? "never"
                     : Times.seconds(expires)
-                            + (token.isValidAt(top.external().clock().instant())
+                            + (token.isValidAt(root.external().clock().instant())
                                     ? ""
                                     : " (expired)");
         }

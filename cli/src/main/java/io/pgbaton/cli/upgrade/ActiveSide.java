@@ -22,7 +22,7 @@ import io.pgbaton.operations.upgrade.UpgradeSurvey;
  */
 record ActiveSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey survey) {
 
-    private static final String INSTEAD = "pg_upgrade, as described in Patroni's manual";
+    private static final String ALTERNATIVE = "pg_upgrade, as described in Patroni's manual";
 
     /**
      * Reads the cluster from etcd and runs the pre-flight checks on its primary.
@@ -41,7 +41,7 @@ record ActiveSide(ClusterSpec spec, String yaml, String primary, UpgradeSurvey s
                                                 "cluster "
                                                         + cluster
                                                         + " has no cluster file in etcd"));
-        RunByPatroni.refuseIfPatroni(spec, INSTEAD);
+        RunByPatroni.refuseIfPatroni(spec, ALTERNATIVE);
         SiteRequests.refuseIfTwoSites(spec, "a major upgrade");
         String primary =
                 store.get(Key.topology(cluster))

@@ -34,8 +34,8 @@ final class FileCommand extends ClusterCommand {
                     "Print the file for the new servers of this major version, before they are created.")
     private @Nullable Integer to;
 
-    FileCommand(Pgbaton top) {
-        super(top);
+    FileCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

@@ -22,8 +22,8 @@ import picocli.CommandLine.Command;
         })
 final class GrantsCommand extends ClusterCommand {
 
-    GrantsCommand(Pgbaton top) {
-        super(top);
+    GrantsCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override

@@ -27,17 +27,17 @@ public final class MajorUpgradeCommand implements Runnable {
     private MajorUpgradeCommand() {}
 
     /** Returns this command with its subcommands. */
-    public static CommandLine withSubcommands(Pgbaton top) {
+    public static CommandLine withSubcommands(Pgbaton root) {
         return new CommandLine(new MajorUpgradeCommand())
-                .addSubcommand(new GrantsCommand(top))
-                .addSubcommand(new RehearseCommand(top))
-                .addSubcommand(new StartCommand(top))
-                .addSubcommand(new UpgradeStatusCommand(top))
-                .addSubcommand(new StepCommand.Switchover(top))
-                .addSubcommand(new StepCommand.Switchback(top))
-                .addSubcommand(new StepCommand.Cancel(top))
-                .addSubcommand(new StepCommand.Finish(top))
-                .addSubcommand(new FileCommand(top));
+                .addSubcommand(new GrantsCommand(root))
+                .addSubcommand(new RehearseCommand(root))
+                .addSubcommand(new StartCommand(root))
+                .addSubcommand(new UpgradeStatusCommand(root))
+                .addSubcommand(new StepCommand.Switchover(root))
+                .addSubcommand(new StepCommand.Switchback(root))
+                .addSubcommand(new StepCommand.Cancel(root))
+                .addSubcommand(new StepCommand.Finish(root))
+                .addSubcommand(new FileCommand(root));
     }
 
     @Override

@@ -51,12 +51,12 @@ final class RehearseCommand extends ClusterCommand {
             paramLabel = "DIRECTORY",
             description =
                     "Create the temporary schema-only copy in this directory (default: /tmp).")
-    private Path folder = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
+    private Path directory = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
 
     @Mixin private final Author author = new Author();
 
-    RehearseCommand(Pgbaton top) {
-        super(top);
+    RehearseCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
@@ -64,7 +64,7 @@ final class RehearseCommand extends ClusterCommand {
         ActiveSide serving = ActiveSide.of(store, cluster, to);
         Progress progress = new Progress(top());
         List<String> found;
-        try (DrillDirectory scratch = DrillDirectory.createIn(folder)) {
+        try (DrillDirectory scratch = DrillDirectory.createIn(directory)) {
             found =
                     new SchemaRehearsal(
                                     scratch.data(),

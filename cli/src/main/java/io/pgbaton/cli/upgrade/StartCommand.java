@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
         })
 final class StartCommand extends ClusterCommand {
 
-    private static final int SHOWN = 8;
+    private static final int MAX_SHOWN = 8;
 
     @Option(
             names = "--to",
@@ -71,8 +71,8 @@ final class StartCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
 
-    StartCommand(Pgbaton top) {
-        super(top);
+    StartCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
@@ -104,7 +104,7 @@ final class StartCommand extends ClusterCommand {
                         ? serving.newClusterFile(to)
                         : FileText.of(file, "specify the new servers' cluster file with -f");
         UpgradeRequests upgrades = new UpgradeRequests(store, cluster, top().external().clock());
-        MajorUpgrade order =
+        MajorUpgrade upgrade =
                 upgrades.start(
                         author.requester(reason.text()),
                         serving.spec(),
@@ -116,7 +116,7 @@ final class StartCommand extends ClusterCommand {
         UpgradeOutput output = new UpgradeOutput(top(), cluster, upgrades);
         MajorUpgrade ended =
                 upgrades.await(
-                        order,
+                        upgrade,
                         EnumSet.of(State.FOLLOWING, State.REMOVING, State.OVER),
                         output::printProgress,
                         top().external()::sleep);
@@ -171,14 +171,14 @@ final class StartCommand extends ClusterCommand {
 
     private void print(UpgradeFinding finding) {
         String where = finding.database() == null ? "" : "database " + finding.database() + ": ";
-        int more = finding.names().size() - SHOWN;
+        int more = finding.names().size() - MAX_SHOWN;
         top().out()
                 .printf(
                         "  %s%s: %s%s%n      %s%n",
                         where,
                         finding.what(),
                         String.join(
-                                ", ", finding.names().subList(0, Math.min(SHOWN, SHOWN + more))),
+                                ", ", finding.names().subList(0, Math.min(MAX_SHOWN, MAX_SHOWN + more))),
                         more > 0 ? " and " + more + " more (--json lists all)" : "",
                         finding.advice());
     }

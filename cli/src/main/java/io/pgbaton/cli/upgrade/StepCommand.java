@@ -31,8 +31,8 @@ abstract class StepCommand extends ClusterCommand {
 
     @Mixin private final Author author = new Author();
 
-    StepCommand(Pgbaton top) {
-        super(top);
+    StepCommand(Pgbaton root) {
+        super(root);
     }
 
     /** A switchover or switchback, which makes the inactive side the active one. */
@@ -48,14 +48,14 @@ abstract class StepCommand extends ClusterCommand {
                                 + " status. Can be repeated; pgbaton history lists the accepted differences.")
         private List<String> agreed = new ArrayList<>();
 
-        SwitchSides(Pgbaton top, boolean back) {
-            super(top);
+        SwitchSides(Pgbaton root, boolean back) {
+            super(root);
             this.back = back;
         }
 
         @Override
-        final MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
-            return upgrades.switchSides(by, back, agreed);
+        final MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+            return upgrades.switchSides(requester, back, agreed);
         }
 
         @Override
@@ -76,8 +76,8 @@ abstract class StepCommand extends ClusterCommand {
             })
     static final class Switchover extends SwitchSides {
 
-        Switchover(Pgbaton top) {
-            super(top, false);
+        Switchover(Pgbaton root) {
+            super(root, false);
         }
     }
 
@@ -91,8 +91,8 @@ abstract class StepCommand extends ClusterCommand {
             })
     static final class Switchback extends SwitchSides {
 
-        Switchback(Pgbaton top) {
-            super(top, true);
+        Switchback(Pgbaton root) {
+            super(root, true);
         }
     }
 
@@ -107,13 +107,13 @@ abstract class StepCommand extends ClusterCommand {
             })
     static final class Cancel extends StepCommand {
 
-        Cancel(Pgbaton top) {
-            super(top);
+        Cancel(Pgbaton root) {
+            super(root);
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
-            return upgrades.removeInactiveSide(by, false);
+        MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+            return upgrades.removeInactiveSide(requester, false);
         }
 
         @Override
@@ -137,8 +137,8 @@ abstract class StepCommand extends ClusterCommand {
 
         @Mixin private final TypedConfirmation confirmation = new TypedConfirmation();
 
-        Finish(Pgbaton top) {
-            super(top);
+        Finish(Pgbaton root) {
+            super(root);
         }
 
         /**
@@ -163,15 +163,15 @@ abstract class StepCommand extends ClusterCommand {
             confirmation.require(top(), cluster);
         }
 
-        private static String nodes(MajorUpgrade order) {
-            return ClusterSpecReader.readStored(order.file()).nodes().stream()
+        private static String nodes(MajorUpgrade upgrade) {
+            return ClusterSpecReader.readStored(upgrade.file()).nodes().stream()
                     .map(ClusterSpec.Node::name)
                     .collect(Collectors.joining(", "));
         }
 
         @Override
-        MajorUpgrade ask(UpgradeRequests upgrades, Requester by) {
-            return upgrades.removeInactiveSide(by, true);
+        MajorUpgrade ask(UpgradeRequests upgrades, Requester requester) {
+            return upgrades.removeInactiveSide(requester, true);
         }
 
         @Override
@@ -183,7 +183,7 @@ abstract class StepCommand extends ClusterCommand {
     /** Asks the user to confirm a step that deletes data. By default, does nothing. */
     void confirm(UpgradeRequests upgrades, String cluster) {}
 
-    abstract MajorUpgrade ask(UpgradeRequests upgrades, Requester by);
+    abstract MajorUpgrade ask(UpgradeRequests upgrades, Requester requester);
 
     abstract boolean good(MajorUpgrade ended);
 

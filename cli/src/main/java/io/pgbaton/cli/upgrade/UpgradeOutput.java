@@ -13,34 +13,34 @@ import java.util.Optional;
 /** Prints the progress of a major upgrade while a command waits for it, and the resulting state. */
 final class UpgradeOutput {
 
-    private final Pgbaton top;
+    private final Pgbaton root;
     private final String cluster;
     private final UpgradeRequests upgrades;
     private final Progress progress;
 
-    UpgradeOutput(Pgbaton top, String cluster, UpgradeRequests upgrades) {
-        this.top = top;
+    UpgradeOutput(Pgbaton root, String cluster, UpgradeRequests upgrades) {
+        this.root = root;
         this.cluster = cluster;
         this.upgrades = upgrades;
-        this.progress = new Progress(top);
+        this.progress = new Progress(root);
     }
 
     /** Prints the current step if it has changed, and updates the progress bar. */
-    void printProgress(MajorUpgrade order) {
-        String doing = order.message();
-        if (doing != null) {
-            progress.printStep(doing);
+    void printProgress(MajorUpgrade upgrade) {
+        String activity = upgrade.message();
+        if (activity != null) {
+            progress.printStep(activity);
         }
-        progress.updatePercent(() -> lowestBackupPercent(order));
+        progress.updatePercent(() -> lowestBackupPercent(upgrade));
     }
 
     /** Returns the lowest percentage completed among the running base backups. */
-    private Optional<Integer> lowestBackupPercent(MajorUpgrade order) {
-        if (order.state() != State.BUILDING) {
+    private Optional<Integer> lowestBackupPercent(MajorUpgrade upgrade) {
+        if (upgrade.state() != State.BUILDING) {
             return Optional.empty();
         }
         try {
-            return upgrades.nodes(order).values().stream()
+            return upgrades.nodes(upgrade).values().stream()
                     .map(UpgradeProgress::percent)
                     .filter(Objects::nonNull)
                     .min(Integer::compare);
@@ -51,13 +51,13 @@ final class UpgradeOutput {
     }
 
     /** Prints the result and returns the exit status. */
-    int printResult(MajorUpgrade order, boolean good) {
+    int printResult(MajorUpgrade upgrade, boolean good) {
         progress.updatePercent(Optional::empty);
-        if (top.json()) {
-            top.printJson(order);
+        if (root.json()) {
+            root.printJson(upgrade);
         } else {
-            (good ? top.out() : top.err())
-                    .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + order.describe());
+            (good ? root.out() : root.err())
+                    .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + upgrade.describe());
         }
         return good ? 0 : 1;
     }

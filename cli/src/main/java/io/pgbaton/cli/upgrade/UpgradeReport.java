@@ -50,33 +50,33 @@ record UpgradeReport(
     record NodeLine(String node, String doing, @Nullable Integer percent) {}
 
     /**
-     * @param told the progress that the nodes have reported, by node name
-     * @param look the replication status queried from the servers
+     * @param reported the progress that the nodes have reported, by node name
+     * @param status the replication status queried from the servers
      */
     static UpgradeReport of(
             String cluster,
-            MajorUpgrade order,
-            Map<String, UpgradeProgress> told,
-            InactiveSideStatus look) {
+            MajorUpgrade upgrade,
+            Map<String, UpgradeProgress> reported,
+            InactiveSideStatus status) {
         List<NodeLine> nodes =
-                order.hasEnded()
+                upgrade.hasEnded()
                         ? List.of()
-                        : ClusterSpecReader.readStored(order.file()).nodes().stream()
+                        : ClusterSpecReader.readStored(upgrade.file()).nodes().stream()
                                 .map(ClusterSpec.Node::name)
-                                .map(node -> line(node, order, told.get(node), look))
+                                .map(node -> line(node, upgrade, reported.get(node), status))
                                 .toList();
         return new UpgradeReport(
                 cluster,
-                order.from(),
-                order.to(),
-                order.activeVersion(),
-                order.state(),
-                text(order, told, nodes),
-                look.behind(),
-                order.switchCommand(),
-                order.state() == State.FOLLOWING && look.against().isEmpty(),
-                look.against(),
-                look.compared(),
+                upgrade.from(),
+                upgrade.to(),
+                upgrade.activeVersion(),
+                upgrade.state(),
+                text(upgrade, reported, nodes),
+                status.behind(),
+                upgrade.switchCommand(),
+                upgrade.state() == State.FOLLOWING && status.against().isEmpty(),
+                status.against(),
+                status.compared(),
                 nodes);
     }
 
@@ -85,42 +85,42 @@ record UpgradeReport(
      * for if every node's own line shows that.
      */
     private static String text(
-            MajorUpgrade order, Map<String, UpgradeProgress> told, List<NodeLine> nodes) {
-        String answer = String.valueOf(order.answer());
+            MajorUpgrade upgrade, Map<String, UpgradeProgress> reported, List<NodeLine> nodes) {
+        String answer = String.valueOf(upgrade.answer());
         boolean same =
-                order.state() == State.BUILDING
-                        && nodes.stream().allMatch(line -> told.containsKey(line.node()))
+                upgrade.state() == State.BUILDING
+                        && nodes.stream().allMatch(line -> reported.containsKey(line.node()))
                         && nodes.stream().anyMatch(line -> answer.startsWith(line.node() + " "));
-        return (same ? order.withState(order.state(), null) : order).describe();
+        return (same ? upgrade.withState(upgrade.state(), null) : upgrade).describe();
     }
 
     private static NodeLine line(
             String node,
-            MajorUpgrade order,
-            @Nullable UpgradeProgress told,
-            InactiveSideStatus look) {
-        return switch (order.state()) {
+            MajorUpgrade upgrade,
+            @Nullable UpgradeProgress reported,
+            InactiveSideStatus status) {
+        return switch (upgrade.state()) {
             case BUILDING ->
-                    told == null
+                    reported == null
                             ? new NodeLine(node, "has not started", null)
-                            : new NodeLine(node, told.doing(), told.percent());
+                            : new NodeLine(node, reported.doing(), reported.percent());
             case REMOVING, OVER ->
                     new NodeLine(
                             node,
-                            told != null && told.step() != UpgradeProgress.Step.READY
-                                    ? told.doing()
+                            reported != null && reported.step() != UpgradeProgress.Step.READY
+                                    ? reported.doing()
                                     : "still has its data",
                             null);
             case LOST -> new NodeLine(node, "is no longer usable", null);
             case FOLLOWING, ASKED, EXCHANGED ->
-                    new NodeLine(node, follows(node, order, look), null);
+                    new NodeLine(node, follows(node, upgrade, status), null);
         };
     }
 
-    private static String follows(String node, MajorUpgrade order, InactiveSideStatus look) {
-        return (look.following().contains(node)
+    private static String follows(String node, MajorUpgrade upgrade, InactiveSideStatus status) {
+        return (status.following().contains(node)
                         ? "replicates from "
                         : "is not confirmed to replicate from ")
-                + (node.equals(order.first()) ? order.publisher() : order.first());
+                + (node.equals(upgrade.first()) ? upgrade.publisher() : upgrade.first());
     }
 }

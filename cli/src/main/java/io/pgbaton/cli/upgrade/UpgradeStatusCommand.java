@@ -30,8 +30,8 @@ import picocli.CommandLine.Command;
         })
 final class UpgradeStatusCommand extends ClusterCommand {
 
-    UpgradeStatusCommand(Pgbaton top) {
-        super(top);
+    UpgradeStatusCommand(Pgbaton root) {
+        super(root);
     }
 
     @Override
@@ -46,10 +46,10 @@ final class UpgradeStatusCommand extends ClusterCommand {
             }
             return 0;
         }
-        MajorUpgrade order = newest.get();
+        MajorUpgrade upgrade = newest.get();
         UpgradeReport report =
                 UpgradeReport.of(
-                        cluster, order, upgrades.nodes(order), look(store, cluster, order));
+                        cluster, upgrade, upgrades.nodes(upgrade), look(store, cluster, upgrade));
         if (top().json()) {
             top().printJson(report);
         } else {
@@ -58,12 +58,12 @@ final class UpgradeStatusCommand extends ClusterCommand {
         return 0;
     }
 
-    private InactiveSideStatus look(Store store, String cluster, MajorUpgrade order) {
+    private InactiveSideStatus look(Store store, String cluster, MajorUpgrade upgrade) {
         Optional<ClusterSpec> serving =
                 DeclaredFile.of(store, cluster)
                         .read()
-                        .filter(_ -> UpgradeReport.PAIRED.contains(order.state()));
-        return serving.map(spec -> top().external().queryInactiveSide(spec, order))
+                        .filter(_ -> UpgradeReport.PAIRED.contains(upgrade.state()));
+        return serving.map(spec -> top().external().queryInactiveSide(spec, upgrade))
                 .orElseGet(() -> new InactiveSideStatus(null, List.of(), List.of()));
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class AdmissionTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -171,7 +171,7 @@ class AdmissionTest {
     }
 
     private int apply(String yaml) throws IOException {
-        Path file = Files.writeString(folder.resolve("cluster.yaml"), yaml);
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
         return console.run("apply", "-f", file.toString(), "--wait", "0s");
     }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplyCommandTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -357,7 +357,7 @@ class ApplyCommandTest {
                         (address, login, timeout) -> {
                             throw new AssertionError("asked " + address);
                         });
-        Path password = folder.resolve("control");
+        Path password = directory.resolve("control");
         String yaml = Samples.YAML.replace("/run/secrets/control", password.toString());
 
         // When
@@ -376,14 +376,14 @@ class ApplyCommandTest {
     @Test
     void shouldReportAMissingFile() {
         // When
-        int exit = console.run("apply", "-f", folder.resolve("none.yaml").toString());
+        int exit = console.run("apply", "-f", directory.resolve("none.yaml").toString());
 
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
                         "pgbaton: "
-                                + folder.resolve("none.yaml")
+                                + directory.resolve("none.yaml")
                                 + " does not exist; specify the cluster file with -f\n");
     }
 
@@ -402,6 +402,6 @@ class ApplyCommandTest {
     }
 
     private String file(String yaml) throws IOException {
-        return Files.writeString(folder.resolve("cluster.yaml"), yaml).toString();
+        return Files.writeString(directory.resolve("cluster.yaml"), yaml).toString();
     }
 }

@@ -31,7 +31,7 @@ class ChangedAddressTest {
 
     private static final String TYPO = Samples.YAML.replace("127.0.0.12", "127.0.0.120");
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -138,13 +138,13 @@ class ChangedAddressTest {
         // Then
         assertThat(exit).isZero();
         assertThat(console.out()).contains("nodes.pg2.host: 127.0.0.12 -> 127.0.0.120");
-        ClusterSnapshot keys = ClusterSnapshot.read(console.store, "orders");
-        assertThat(keys.values(Key.overridesPrefix("orders"), IdentityOverride.class))
+        ClusterSnapshot snapshot = ClusterSnapshot.read(console.store, "orders");
+        assertThat(snapshot.values(Key.overridesPrefix("orders"), IdentityOverride.class))
                 .containsExactly(
                         new IdentityOverride(
                                 "pg2", "127.0.0.120:5432", "bob", "new rack", CommandConsole.NOW));
         assertThat(
-                        keys.effectiveSpec(keys.declaredFile().read().orElseThrow())
+                        snapshot.effectiveSpec(snapshot.declaredFile().read().orElseThrow())
                                 .nodeOrThrow("pg2")
                                 .host())
                 .isEqualTo("127.0.0.120");
@@ -187,7 +187,7 @@ class ChangedAddressTest {
     }
 
     private int apply(String yaml, String... options) throws IOException {
-        Path file = Files.writeString(folder.resolve("cluster.yaml"), yaml);
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
         return console.run(
                 Stream.concat(Stream.of("apply", "-f", file.toString()), Stream.of(options))
                         .toArray(String[]::new));

@@ -24,7 +24,7 @@ class OfflineTest {
             spec: { urlFile: /nowhere/on-call.url, secretFile: /nowhere/on-call.secret }
             """;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -89,6 +89,6 @@ class OfflineTest {
     }
 
     private String file(String text) throws IOException {
-        return Files.writeString(folder.resolve("cluster.yaml"), text).toString();
+        return Files.writeString(directory.resolve("cluster.yaml"), text).toString();
     }
 }

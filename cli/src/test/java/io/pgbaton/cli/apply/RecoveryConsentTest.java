@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RecoveryConsentTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -111,7 +111,7 @@ class RecoveryConsentTest {
     }
 
     private String[] apply(String... more) throws IOException {
-        Path file = Files.writeString(folder.resolve("cluster.yaml"), Samples.YAML);
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), Samples.YAML);
         String[] all = new String[3 + more.length];
         all[0] = "apply";
         all[1] = "-f";

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SavedFilesTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -107,6 +107,6 @@ class SavedFilesTest {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.writeBytes(HexFormat.of().parseHex(mark));
         content.writeBytes(text.getBytes(charset));
-        return Files.write(folder.resolve("saved.yaml"), content.toByteArray());
+        return Files.write(directory.resolve("saved.yaml"), content.toByteArray());
     }
 }

@@ -168,9 +168,9 @@ class CheckCommandTest {
     }
 
     @Test
-    void shouldNotOverwriteAnExistingFile(@TempDir Path folder) throws IOException {
+    void shouldNotOverwriteAnExistingFile(@TempDir Path directory) throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("cluster.yaml"), "mine");
+        Path file = Files.writeString(directory.resolve("cluster.yaml"), "mine");
         console.checked = request -> seen(CheckReport.Verdict.GOOD, "");
 
         // When

@@ -186,11 +186,11 @@ class FailoverCommandTest {
         console.whileWaiting =
                 () ->
                         answer(
-                                order ->
-                                        order.dryRun()
-                                                ? order.endedWithoutChange(
+                                request ->
+                                        request.dryRun()
+                                                ? request.endedWithoutChange(
                                                         State.CHECKED, null, FOUND)
-                                                : order.endedWithoutChange(
+                                                : request.endedWithoutChange(
                                                         State.REFUSED, "it changed", HEALTHY));
 
         // When
@@ -225,25 +225,25 @@ class FailoverCommandTest {
         console.whileWaiting =
                 () ->
                         answer(
-                                order -> {
-                                    if (order.dryRun()) {
-                                        return order.endedWithoutChange(State.CHECKED, null, found);
+                                request -> {
+                                    if (request.dryRun()) {
+                                        return request.endedWithoutChange(State.CHECKED, null, found);
                                     }
-                                    return order.waiting()
-                                            ? order.running(new Epoch(4), found)
-                                            : order.ended(sealed());
+                                    return request.waiting()
+                                            ? request.running(new Epoch(4), found)
+                                            : request.ended(sealed());
                                 });
     }
 
     private void answer(UnaryOperator<ForcedFailoverRequest> decision) {
-        ForcedFailoverRequest order = console.store.get(KEY).orElseThrow().value();
-        if (order.hasEnded()) {
+        ForcedFailoverRequest request = console.store.get(KEY).orElseThrow().value();
+        if (request.hasEnded()) {
             return;
         }
-        if (order.waiting()) {
-            asked.add(order);
+        if (request.waiting()) {
+            asked.add(request);
         }
-        console.store.put(KEY, decision.apply(order));
+        console.store.put(KEY, decision.apply(request));
     }
 
     private static Topology sealed() {

@@ -20,7 +20,7 @@ class KeysCommandTest {
 
     private static final StoredSpec SPEC = new StoredSpec(Samples.YAML, "ann", CommandConsole.NOW);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole before = new CommandConsole();
     private final CommandConsole after = new CommandConsole();
@@ -145,7 +145,7 @@ class KeysCommandTest {
     @Test
     void shouldRejectAFileThatKeysSaveDidNotWrite() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("other"), "{}");
+        Path file = Files.writeString(directory.resolve("other"), "{}");
 
         // When
         int exit = after.run("keys", "restore", file.toString());
@@ -162,7 +162,7 @@ class KeysCommandTest {
                 .put(
                         Key.decider("orders"),
                         new Member("fc-1", "127.0.0.61:8082", CommandConsole.NOW));
-        String file = folder.resolve("keys.json").toString();
+        String file = directory.resolve("keys.json").toString();
         assertThat(before.run("keys", "save", file)).isZero();
         return file;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PrepareInputTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final CommandConsole console = new CommandConsole();
 
     @BeforeEach
@@ -35,17 +35,17 @@ class PrepareInputTest {
     @Test
     void shouldLeaveADirectoryAloneThatIsNotADataDirectory() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("letters.txt"), "dear");
+        Path file = Files.writeString(directory.resolve("letters.txt"), "dear");
 
         // When
-        int exit = prepare("pg1", folder, "--reclone");
+        int exit = prepare("pg1", directory, "--reclone");
 
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
                         "pgbaton: "
-                                + folder
+                                + directory
                                 + " contains files but no PG_VERSION, so it is not a data directory; correct --data,"
                                 + " or empty it for a base backup\n");
         assertThat(file).hasContent("dear");
@@ -54,11 +54,11 @@ class PrepareInputTest {
     @Test
     void shouldRefuseAPathThatCannotBeADataDirectory() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("data"), "");
+        Path file = Files.writeString(directory.resolve("data"), "");
 
         // When
         int root = prepare("pg1", Path.of("/"));
-        int orphan = prepare("pg1", folder.resolve("none/data"));
+        int orphan = prepare("pg1", directory.resolve("none/data"));
         int regular = prepare("pg1", file);
 
         // Then
@@ -67,9 +67,9 @@ class PrepareInputTest {
                 .containsExactly(
                         "pgbaton: / is not a data directory; correct --data",
                         "pgbaton: "
-                                + folder.resolve("none/data")
+                                + directory.resolve("none/data")
                                 + " cannot be created: "
-                                + folder.resolve("none")
+                                + directory.resolve("none")
                                 + " is not a directory; create it for the user that runs PostgreSQL, or correct"
                                 + " --data",
                         "pgbaton: " + file + " is not a directory; correct --data");
@@ -81,26 +81,26 @@ class PrepareInputTest {
     @Test
     void shouldLeaveTheDataOfAnUndeclaredNodeAlone() throws IOException {
         // Given
-        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
+        Files.writeString(directory.resolve("PG_VERSION"), "17\n");
 
         // When
-        int exit = prepare("pg-2", folder);
+        int exit = prepare("pg-2", directory);
 
         // Then
         assertThat(exit).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
                         "pgbaton: pg-2 is not in the cluster file of orders; did you mean pg2?\n");
-        assertThat(folder.resolve("PG_VERSION")).hasContent("17\n");
+        assertThat(directory.resolve("PG_VERSION")).hasContent("17\n");
     }
 
     @Test
     void shouldStartThePrimaryAsItIs() throws IOException {
         // Given
-        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
+        Files.writeString(directory.resolve("PG_VERSION"), "17\n");
 
         // When
-        int exit = prepare("pg2", folder);
+        int exit = prepare("pg2", directory);
 
         // Then
         assertThat(exit).isZero();
@@ -115,21 +115,21 @@ class PrepareInputTest {
         console.whileWaiting =
                 () -> {
                     try {
-                        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
+                        Files.writeString(directory.resolve("PG_VERSION"), "17\n");
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
                 };
 
         // When
-        int exit = prepare("pg2", folder);
+        int exit = prepare("pg2", directory);
 
         // Then
         assertThat(exit).isZero();
         assertThat(console.err())
                 .isEqualTo(
                         "pgbaton: pg2 is waiting: it is the primary of epoch 2, and "
-                                + folder
+                                + directory
                                 + " is empty; restore its data directory, or force a failover: pgbaton failover"
                                 + " --force\npgbaton: pg2 starts unchanged: it is the primary of epoch"
                                 + " 2\n");
@@ -138,7 +138,7 @@ class PrepareInputTest {
     @Test
     void shouldReportIfThereIsNothingToCopyYet() {
         // When
-        int unknown = prepare("pg1", folder, "--cluster=invoices");
+        int unknown = prepare("pg1", directory, "--cluster=invoices");
 
         // Then
         assertThat(unknown).isEqualTo(3);
@@ -155,17 +155,17 @@ class PrepareInputTest {
     @Test
     void shouldNotMistakeAnotherProcessForTheServer() throws IOException {
         // Given
-        Files.writeString(folder.resolve("PG_VERSION"), "17\n");
-        Files.writeString(folder.resolve("postmaster.pid"), ProcessHandle.current().pid() + "\n");
+        Files.writeString(directory.resolve("PG_VERSION"), "17\n");
+        Files.writeString(directory.resolve("postmaster.pid"), ProcessHandle.current().pid() + "\n");
 
         // When, Then
-        assertThat(prepare("pg2", folder)).isZero();
+        assertThat(prepare("pg2", directory)).isZero();
     }
 
     private int prepare(String node, Path data, String... more) {
-        List<String> words = new ArrayList<>();
-        words.addAll(List.of("node", "prepare", "--node", node, "--data", data.toString()));
-        words.addAll(List.of(more));
-        return console.run(words.toArray(String[]::new));
+        List<String> command = new ArrayList<>();
+        command.addAll(List.of("node", "prepare", "--node", node, "--data", data.toString()));
+        command.addAll(List.of(more));
+        return console.run(command.toArray(String[]::new));
     }
 }

@@ -22,7 +22,7 @@ class ReceiversCommandTest {
             spec: { format: slack, urlFile: /etc/pgbaton/chat.url }
             """;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final CommandConsole console = new CommandConsole();
 
@@ -97,6 +97,6 @@ class ReceiversCommandTest {
     }
 
     private String file(String yaml) throws IOException {
-        return Files.writeString(folder.resolve("chat.yaml"), yaml).toString();
+        return Files.writeString(directory.resolve("chat.yaml"), yaml).toString();
     }
 }

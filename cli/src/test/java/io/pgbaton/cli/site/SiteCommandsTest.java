@@ -38,9 +38,9 @@ class SiteCommandsTest {
                 .put(Key.topology("orders"), Samples.adopted());
         console.whileWaiting =
                 () -> {
-                    SiteActivationRequest order = console.store.get(ORDER).orElseThrow().value();
-                    asked.add(order);
-                    SiteActivationRequest checked = order.withChecks(List.of(LOST));
+                    SiteActivationRequest request = console.store.get(ORDER).orElseThrow().value();
+                    asked.add(request);
+                    SiteActivationRequest checked = request.withChecks(List.of(LOST));
                     console.store.put(
                             ORDER,
                             checked.hasEnded()

@@ -175,8 +175,8 @@ class StatusCommandTest {
     @Test
     void shouldRemindOfAMajorUpgradeUntilItIsOver() {
         // Given
-        MajorUpgrade order = Samples.upgrade();
-        console.store.put(Key.majorUpgrade("orders"), order);
+        MajorUpgrade upgrade = Samples.upgrade();
+        console.store.put(Key.majorUpgrade("orders"), upgrade);
 
         // When
         console.run("status");
@@ -193,7 +193,7 @@ class StatusCommandTest {
         CommandConsole after = new CommandConsole();
         after.store
                 .put(Key.topology("orders"), Samples.topology())
-                .put(Key.majorUpgrade("orders"), order.withState(MajorUpgrade.State.OVER, null));
+                .put(Key.majorUpgrade("orders"), upgrade.withState(MajorUpgrade.State.OVER, null));
 
         // When
         after.run("status");

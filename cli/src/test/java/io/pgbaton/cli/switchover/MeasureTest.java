@@ -41,10 +41,10 @@ class MeasureTest {
         int exit = console.run("switchover", "--measure", "--json");
 
         // Then
-        JsonNode told = Json.read(console.out(), JsonNode.class);
+        JsonNode reported = Json.read(console.out(), JsonNode.class);
         assertThat(exit).isEqualTo(1);
-        assertThat(told.required("passed").asBoolean()).isFalse();
-        assertThat(told.has("clients")).isFalse();
+        assertThat(reported.required("passed").asBoolean()).isFalse();
+        assertThat(reported.has("clients")).isFalse();
         assertThat(console.err())
                 .startsWith("pgbaton: cannot log in through app@pool:6432/shop: ")
                 .endsWith("Connection refused; no switchover was requested\n")

@@ -88,8 +88,8 @@ class StepCommandTest {
         assertThat(console.out()).isEqualTo(Samples.YAML);
     }
 
-    private void put(MajorUpgrade order) {
-        console.store.put(Key.majorUpgrade("orders"), order);
+    private void put(MajorUpgrade upgrade) {
+        console.store.put(Key.majorUpgrade("orders"), upgrade);
     }
 
     private MajorUpgrade order() {

@@ -84,7 +84,7 @@ class UpgradeStatusCommandTest {
     @Test
     void shouldNotRepeatWhatEachNodeReports() {
         // Given
-        String trouble = "tries again: pg2 does not answer";
+        String problem = "tries again: pg2 does not answer";
         building("pg3-18 copies pg3");
         for (String node : List.of("pg1-18", "pg2-18", "pg3-18")) {
             console.store.put(Key.upgraded("orders", node), copying(node, "u1"));
@@ -92,7 +92,7 @@ class UpgradeStatusCommandTest {
 
         // When
         console.run("major-upgrade", "status");
-        building(trouble);
+        building(problem);
         console.run("major-upgrade", "status");
 
         // Then

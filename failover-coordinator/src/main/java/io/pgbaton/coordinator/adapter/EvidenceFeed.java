@@ -27,23 +27,23 @@ public final class EvidenceFeed {
      * A vantage that has reported nothing for longer than this is polled. Observations are valid
      * for one second, and can already be one probe interval old when they are reported.
      */
-    static final Duration SILENCE = Duration.ofMillis(400);
+    static final Duration SILENCE_THRESHOLD = Duration.ofMillis(400);
 
     /** The same limit for an idle cluster, whose observations are valid for longer. */
     private static final Duration IDLE_SILENCE = Duration.ofSeconds(1);
 
     /** A vantage that has answered no poll for this long counts as unreachable. */
-    private static final Duration UNHEARD = Duration.ofSeconds(3);
+    private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(3);
 
     /** How long a report of overload holds. An overloaded monitor misses many polls. */
-    private static final Duration OVERLOAD_HOLDS = Duration.ofSeconds(10);
+    private static final Duration OVERLOAD_DURATION = Duration.ofSeconds(10);
 
     private final Map<String, Long> overloadedAt = new HashMap<>();
-    private final LatestObservations book = new LatestObservations();
+    private final LatestObservations observations = new LatestObservations();
     private final ReplayRates rates = new ReplayRates();
     private final Map<String, Answer> answers = new HashMap<>();
-    private final Map<String, Long> toldAt = new HashMap<>();
-    private final LongSupplier nanos;
+    private final Map<String, Long> reportedAt = new HashMap<>();
+    private final LongSupplier nanoTime;
     private long news;
     private Activity activity = Activity.DISTURBED;
     private String primary = "";
@@ -67,8 +67,8 @@ public final class EvidenceFeed {
         this(System::nanoTime);
     }
 
-    EvidenceFeed(LongSupplier nanos) {
-        this.nanos = nanos;
+    EvidenceFeed(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -77,7 +77,7 @@ public final class EvidenceFeed {
      * vantages.
      */
     public synchronized void add(NodeObserved seen) {
-        if (isUnresponsive(seen.vantage()) && take(seen, nanos.getAsLong())) {
+        if (isUnresponsive(seen.vantage()) && take(seen, nanoTime.getAsLong())) {
             wakeUnlessIdle();
         }
     }
@@ -92,21 +92,21 @@ public final class EvidenceFeed {
      */
     public synchronized void addPollResponse(
             String vantage, @Nullable Instant clock, long askedNanos, List<NodeObserved> seen) {
-        long now = nanos.getAsLong();
-        if (clock == null && !book.exchanged(vantage)) {
+        long now = nanoTime.getAsLong();
+        if (clock == null && !observations.exchanged(vantage)) {
             return;
         }
         if (clock != null) {
-            book.exchanged(vantage, clock, askedNanos, now);
+            observations.exchanged(vantage, clock, askedNanos, now);
         }
-        toldAt.put(vantage, now);
+        reportedAt.put(vantage, now);
         seen.forEach(s -> take(s, now));
         wakeUnlessIdle();
     }
 
     private void wakeUnlessIdle() {
         boolean wasIdle = isIdle();
-        calm = CalmEvidence.of(book.at(nanos.getAsLong()), primary).isPresent();
+        calm = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
         if (!wasIdle || !calm) {
             wake();
         }
@@ -119,7 +119,7 @@ public final class EvidenceFeed {
         activity = found;
         if (!judged.equals(primary)) {
             primary = judged;
-            calm = CalmEvidence.of(book.at(nanos.getAsLong()), primary).isPresent();
+            calm = CalmEvidence.of(observations.at(nanoTime.getAsLong()), primary).isPresent();
         }
     }
 
@@ -130,18 +130,18 @@ public final class EvidenceFeed {
 
     /** Records that a vantage's monitor has reported itself as overloaded. */
     public synchronized void recordOverload(String vantage) {
-        overloadedAt.put(vantage, nanos.getAsLong());
+        overloadedAt.put(vantage, nanoTime.getAsLong());
     }
 
     /** Returns the vantages whose monitors have recently reported themselves as overloaded. */
     public synchronized Set<String> overloadedVantages() {
-        long now = nanos.getAsLong();
-        overloadedAt.values().removeIf(at -> now - at > OVERLOAD_HOLDS.toNanos());
+        long now = nanoTime.getAsLong();
+        overloadedAt.values().removeIf(at -> now - at > OVERLOAD_DURATION.toNanos());
         return Set.copyOf(overloadedAt.keySet());
     }
 
     private boolean take(NodeObserved seen, long now) {
-        boolean taken = book.add(seen, now);
+        boolean taken = observations.add(seen, now);
         if (taken && seen.state() != null) {
             Long age = seen.stateAgeMillis();
             answers.merge(
@@ -158,23 +158,23 @@ public final class EvidenceFeed {
      * all.
      */
     public synchronized boolean needsPoll(String vantage) {
-        return silentFor(vantage, isIdle() ? IDLE_SILENCE : SILENCE);
+        return silentFor(vantage, isIdle() ? IDLE_SILENCE : SILENCE_THRESHOLD);
     }
 
     /** Returns whether this vantage has not responded despite repeated polls. */
     public synchronized boolean isUnresponsive(String vantage) {
-        return silentFor(vantage, UNHEARD);
+        return silentFor(vantage, UNREACHABLE_AFTER);
     }
 
     private boolean silentFor(String vantage, Duration length) {
-        Long told = toldAt.get(vantage);
-        return told == null || nanos.getAsLong() - told > length.toNanos();
+        Long reported = reportedAt.get(vantage);
+        return reported == null || nanoTime.getAsLong() - reported > length.toNanos();
     }
 
     /** Returns the latest observations with their current ages. */
     public synchronized Evidence snapshot() {
-        long now = nanos.getAsLong();
-        Evidence seen = book.at(now);
+        long now = nanoTime.getAsLong();
+        Evidence seen = observations.at(now);
         Evidence evidence =
                 activity == Activity.DISTURBED ? seen : CalmEvidence.of(seen, primary).orElse(seen);
         return evidence.withBacklogs(rates.backlogs(now));
@@ -182,7 +182,7 @@ public final class EvidenceFeed {
 
     /** Returns the state that each node reported in its last answer to a probe. */
     public synchronized Map<String, LastAnswer> lastAnswers() {
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         Map<String, LastAnswer> last = new HashMap<>();
         answers.forEach(
                 (node, a) ->

@@ -16,19 +16,19 @@ import java.util.Optional;
  */
 public final class FleetFeed implements AutoCloseable {
 
-    private static final Duration LIST_EVERY = Duration.ofSeconds(10);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(10);
 
     private final Store store;
-    private final EtcdCache replica;
+    private final EtcdCache cache;
 
     public FleetFeed(Store store) {
         this.store = store;
-        this.replica = new EtcdCache(store, Key.fleet().path(), news -> {});
+        this.cache = new EtcdCache(store, Key.fleet().path(), changes -> {});
     }
 
     /** Starts watching etcd. Returns immediately, even if etcd is unreachable. */
     public void start() {
-        replica.startSyncing(LIST_EVERY);
+        cache.startSyncing(RELIST_INTERVAL);
     }
 
     /**
@@ -37,19 +37,19 @@ public final class FleetFeed implements AutoCloseable {
      * @throws StoreUnavailable if etcd has to be read and is unavailable
      */
     public Optional<Versioned<FleetLedger>> currentLedger() {
-        return replica.current()
-                ? replica.entryAt(Key.fleet().path())
+        return cache.current()
+                ? cache.entryAt(Key.fleet().path())
                         .map(entry -> store.read(entry, FleetLedger.class))
                 : store.get(Key.fleet());
     }
 
     /** Reloads the cache after etcd has lost data. */
     public void reloadAfterDataLoss() {
-        replica.refresh();
+        cache.refresh();
     }
 
     @Override
     public void close() {
-        replica.close();
+        cache.close();
     }
 }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaFallback implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(KafkaFallback.class);
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /**
      * The number of consecutive checks that must agree before the Kafka consumer is started or
      * stopped.
      */
-    static final int PATIENCE = 3;
+    static final int TIMEOUT = 3;
 
     private final BooleanSupplier needed;
     private final Supplier<AutoCloseable> opener;
@@ -46,7 +46,7 @@ public final class KafkaFallback implements AutoCloseable {
     }
 
     private void run() {
-        Wait.repeat(EVERY, this::startOrStopConsumer);
+        Wait.repeat(INTERVAL, this::startOrStopConsumer);
         end();
     }
 
@@ -54,7 +54,7 @@ public final class KafkaFallback implements AutoCloseable {
     void startOrStopConsumer() {
         boolean wanted = needed.getAsBoolean();
         changes = wanted == (open != null) ? 0 : changes + 1;
-        if (changes < PATIENCE) {
+        if (changes < TIMEOUT) {
             return;
         }
         changes = 0;

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 public final class KafkaSink implements EventSink, AutoCloseable {
 
-    private static final Duration EVERY = Duration.ofSeconds(15);
+    private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final EventPublisher publisher;
     private final Consumer<Event> observer;
@@ -29,7 +29,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
     private final TopicCheck topics;
     private final Thread thread;
     private final boolean named;
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> problem = Optional.empty();
 
     /**
      * Creates the sink and starts the periodic check of Kafka.
@@ -56,10 +56,10 @@ public final class KafkaSink implements EventSink, AutoCloseable {
 
     private void run() {
         Wait.repeat(
-                AlertClock.toRealTime(EVERY),
+                AlertClock.toRealTime(INTERVAL),
                 () -> {
                     if (isExpected() && wanted.getAsBoolean()) {
-                        trouble = alertText(topics.run());
+                        problem = alertText(topics.run());
                     } else {
                         topics.close();
                     }
@@ -104,7 +104,7 @@ public final class KafkaSink implements EventSink, AutoCloseable {
 
     @Override
     public Optional<String> deliveryError() {
-        return trouble;
+        return problem;
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class MonitorDirectory {
      * The last error logged for each address. Avoids repeating it, as each monitor is polled
      * several times a second.
      */
-    private final Map<String, String> told = new ConcurrentHashMap<>();
+    private final Map<String, String> reported = new ConcurrentHashMap<>();
 
     private List<Monitor> monitors = List.of();
     private volatile Map<String, List<String>> publicKeys = Map.of();
@@ -114,10 +114,10 @@ public final class MonitorDirectory {
     void logRejection(Monitor monitor, @Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (cause == null) {
-            told.remove(monitor.address());
+            reported.remove(monitor.address());
         } else if (cause instanceof ServiceRefusal refusal) {
             String words = String.valueOf(refusal.getMessage());
-            if (!words.equals(told.put(monitor.address(), words))) {
+            if (!words.equals(reported.put(monitor.address(), words))) {
                 LOG.warnf(
                         "cannot poll health-monitor vantage=%s address=%s reason=it %s",
                         monitor.vantage(), monitor.address(), words);

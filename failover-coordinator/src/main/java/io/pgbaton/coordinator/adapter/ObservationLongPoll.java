@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 public final class ObservationLongPoll implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(ObservationLongPoll.class);
-    private static final Duration EVERY = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /** A monitor keeps a long poll open for 2 s, and may then be as late as with any other poll. */
     private static final Duration TIMEOUT = ObservationPull.TIMEOUT.plusSeconds(2);
 
     /** The pause between two requests, so that a burst of changes arrives in one response. */
-    private static final Duration BREATH = Duration.ofMillis(5);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(5);
 
     /**
      * The retry delay for a monitor that reports no update counter, or whose response could not be
      * processed.
      */
-    private static final Duration LATER = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     /** A counter value that no monitor has, so that the monitor responds immediately. */
     private static final long NOTHING_KNOWN = -1;
@@ -81,7 +81,7 @@ public final class ObservationLongPoll implements AutoCloseable {
 
     private void run() {
         Wait.repeat(
-                EVERY,
+                INTERVAL,
                 () -> {
                     if (wanted.getAsBoolean()) {
                         for (Monitor monitor : directory.monitors()) {
@@ -123,10 +123,10 @@ public final class ObservationLongPoll implements AutoCloseable {
             news = null;
         }
         if (news == null) {
-            after(LATER, () -> asked.remove(monitor));
+            after(RETRY_DELAY, () -> asked.remove(monitor));
         } else {
             long known = news;
-            after(BREATH, () -> ask(monitor, known));
+            after(BATCH_DELAY, () -> ask(monitor, known));
         }
     }
 

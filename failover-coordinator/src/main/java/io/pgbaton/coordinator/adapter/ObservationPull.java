@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class ObservationPull implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(ObservationPull.class);
-    private static final Duration EVERY = Duration.ofMillis(100);
-    private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     /** A timeout closes the connection, and a new one costs a starved monitor a TLS handshake. */
     static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -92,7 +92,7 @@ public final class ObservationPull implements AutoCloseable {
 
     private void run(Runnable advance) {
         Wait.repeat(
-                EVERY,
+                INTERVAL,
                 () -> {
                     advance.run();
                     if (deciding.getAsBoolean()) {
@@ -115,7 +115,7 @@ public final class ObservationPull implements AutoCloseable {
         if (after != null && asked - after < 0) {
             return;
         }
-        notBefore.put(monitor.address(), asked + TIMEOUT.plus(AFTER_FAILURE).toNanos());
+        notBefore.put(monitor.address(), asked + TIMEOUT.plus(RETRY_DELAY).toNanos());
         client.fetch(
                         monitor.address(),
                         TIMEOUT,
@@ -142,7 +142,7 @@ public final class ObservationPull implements AutoCloseable {
                                 Backoff retry =
                                         retries.computeIfAbsent(
                                                 monitor.address(),
-                                                _ -> new Backoff(AFTER_FAILURE, LONGEST_PAUSE));
+                                                _ -> new Backoff(RETRY_DELAY, MAX_PAUSE));
                                 notBefore.put(
                                         monitor.address(),
                                         System.nanoTime() + retry.next().toNanos());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class PoolFeed {
 
     /** How long an observation of a pool is valid. The monitors check each pool once a second. */
-    private static final Duration FRESH = Duration.ofSeconds(5);
+    private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
     private final Map<String, Map<String, Arrival>> byPool = new HashMap<>();
 
@@ -41,7 +41,7 @@ public final class PoolFeed {
 
     /** The recent observations of all vantages. */
     public synchronized List<PoolObserved> fresh() {
-        long oldest = System.nanoTime() - FRESH.toNanos();
+        long oldest = System.nanoTime() - MAX_AGE.toNanos();
         return byPool.values().stream()
                 .flatMap(vantages -> vantages.values().stream())
                 .filter(arrival -> arrival.nanos() - oldest > 0)
@@ -51,8 +51,8 @@ public final class PoolFeed {
 
     /** Returns the reachability of each pool that any vantage has reported on recently. */
     public synchronized Map<String, PoolReachability> reachabilityByPool() {
-        Map<String, PoolReachability> sights = new TreeMap<>();
-        long oldest = System.nanoTime() - FRESH.toNanos();
+        Map<String, PoolReachability> snapshots = new TreeMap<>();
+        long oldest = System.nanoTime() - MAX_AGE.toNanos();
         byPool.forEach(
                 (pool, vantages) ->
                         vantages.values().stream()
@@ -60,11 +60,11 @@ public final class PoolFeed {
                                 .map(arrival -> reachability(arrival.seen()))
                                 .forEach(
                                         reachability ->
-                                                sights.merge(
+                                                snapshots.merge(
                                                         pool, reachability, PoolFeed::better)));
         outOfService.forEach(
-                pool -> sights.computeIfPresent(pool, (name, sight) -> sight.asOutOfService()));
-        return sights;
+                pool -> snapshots.computeIfPresent(pool, (name, sight) -> sight.asOutOfService()));
+        return snapshots;
     }
 
     private static PoolReachability reachability(PoolObserved seen) {

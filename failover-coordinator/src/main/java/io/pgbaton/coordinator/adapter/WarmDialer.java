@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 public final class WarmDialer implements NodeDialer, AutoCloseable {
 
     /** Nothing waits for these logins, and a timeout would only cost another one. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofSeconds(8);
 
     private final NodeDialer dialer;
-    private final Timers since;
+    private final Timers timers;
     private final Map<Kept, Backoff> retries = new ConcurrentHashMap<>();
     private final Map<Kept, Session> idle = new ConcurrentHashMap<>();
     private final Set<Kept> opening = ConcurrentHashMap.newKeySet();
@@ -44,10 +44,10 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
     private record Kept(NodeAddress address, Login login) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public WarmDialer(NodeDialer dialer, LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    public WarmDialer(NodeDialer dialer, LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
         this.dialer = dialer;
     }
 
@@ -68,7 +68,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
         Session known = idle.get(kept);
         if (closed
                 || (known != null && known.isOpen())
-                || !since.isDue(kept)
+                || !timers.isDue(kept)
                 || !opening.add(kept)) {
             return;
         }
@@ -77,7 +77,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
 
     private void open(Kept kept) {
         try {
-            Session session = dialer.connect(kept.address(), kept.login(), PATIENCE);
+            Session session = dialer.connect(kept.address(), kept.login(), TIMEOUT);
             retries.remove(kept);
             Session other = idle.put(kept, session);
             if (other != null) {
@@ -91,7 +91,7 @@ public final class WarmDialer implements NodeDialer, AutoCloseable {
             // again at once, because that is how a restarted one gets identified.
             if (e.kind() == NodeException.Kind.SILENT
                     || e.kind() == NodeException.Kind.UNIDENTIFIED) {
-                since.postpone(
+                timers.postpone(
                         kept,
                         retries.computeIfAbsent(kept, _ -> new Backoff(FIRST_RETRY, LAST_RETRY))
                                 .next());

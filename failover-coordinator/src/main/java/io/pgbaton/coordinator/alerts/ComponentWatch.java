@@ -30,11 +30,11 @@ import org.jboss.logging.Logger;
 final class ComponentWatch {
 
     private static final Logger LOG = Logger.getLogger(ComponentWatch.class);
-    private static final Duration AGAIN = Duration.ofSeconds(10);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
 
     private final DeciderContext decider;
     private final ClusterSpec spec;
-    private final Timers since;
+    private final Timers timers;
     private volatile Registered registered =
             new Registered(Map.of(), List.of(), Set.of(), Map.of(), false);
     private volatile Set<String> filling = Set.of();
@@ -45,7 +45,7 @@ final class ComponentWatch {
             List<Member> coordinators,
             Set<String> poolsUnled,
             Map<String, PoolRecord> pools,
-            boolean untold) {}
+            boolean unreported) {}
 
     /**
      * What the pool-configurators have recorded about a pool.
@@ -56,16 +56,16 @@ final class ComponentWatch {
     private record PoolRecord(Epoch applied, Set<String> byHand) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    ComponentWatch(DeciderContext decider, ClusterSpec spec, LongSupplier nanos) {
+    ComponentWatch(DeciderContext decider, ClusterSpec spec, LongSupplier nanoTime) {
         this.decider = decider;
         this.spec = spec;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     private void refresh() {
-        if (since.claimIfDue(this, AGAIN)) {
+        if (timers.claimIfDue(this, REFRESH_INTERVAL)) {
             Thread.ofVirtual().name("parts").start(this::read);
         }
     }
@@ -209,7 +209,7 @@ final class ComponentWatch {
                 filling,
                 learners,
                 registered.poolsUnled(),
-                registered.untold(),
+                registered.unreported(),
                 decider.events().deliveryError().orElse(null),
                 down,
                 shut,

@@ -20,25 +20,25 @@ import java.util.function.LongSupplier;
  */
 final class FailureForecastWriter {
 
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration WRITE_INTERVAL = Duration.ofSeconds(2);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Function<Topology, ComponentStatus> parts;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     FailureForecastWriter(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             Function<Topology, ComponentStatus> parts,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.parts = parts;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -52,14 +52,14 @@ final class FailureForecastWriter {
             Evidence evidence,
             Set<String> following,
             Function<Evidence, Forecast.Succession> successions) {
-        if (!since.claimIfDue(this, AGAIN)) {
+        if (!timers.claimIfDue(this, WRITE_INTERVAL)) {
             return;
         }
-        FailureForecast outlook =
+        FailureForecast forecast =
                 new Forecast(context.spec(), topology, evidence, parts.apply(topology), following)
                         .outlook(successions);
-        if (!book.notices().outlook().equals(Optional.of(outlook))) {
-            book.notices().outlook(outlook);
+        if (!journalStore.notices().outlook().equals(Optional.of(forecast))) {
+            journalStore.notices().outlook(forecast);
         }
     }
 }

@@ -19,33 +19,33 @@ import java.util.function.LongSupplier;
 final class FindingsWatch {
 
     private final RecoveryContext context;
-    private final ComponentWatch parts;
+    private final ComponentWatch componentWatch;
     private final LastingFindings lasting;
     private final ObsoleteAlerts obsolete;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final DeciderContext decider;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     FindingsWatch(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
-            LongSupplier nanos) {
-        this.book = book;
+            JournalStore journalStore,
+            LongSupplier nanoTime) {
+        this.journalStore = journalStore;
         this.decider = decider;
         this.context = context;
-        this.parts = new ComponentWatch(decider, context.spec(), nanos);
-        this.lasting = new LastingFindings(decider.store(), context, nanos);
+        this.componentWatch = new ComponentWatch(decider, context.spec(), nanoTime);
+        this.lasting = new LastingFindings(decider.store(), context, nanoTime);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
     private List<Finding> unreplaced(Topology topology) {
-        return book
+        return journalStore
                 .notices()
                 .outlook()
-                .filter(outlook -> outlook.epoch().equals(topology.epoch()))
+                .filter(forecast -> forecast.epoch().equals(topology.epoch()))
                 .flatMap(Forecast::noSuccessorFinding)
                 .stream()
                 .toList();
@@ -56,14 +56,14 @@ final class FindingsWatch {
      * healthy.
      */
     ComponentStatus parts(Topology topology) {
-        return parts.snapshot(topology, false);
+        return componentWatch.snapshot(topology, false);
     }
 
     /**
      * Checks a cluster that has no recovery in progress, unless the last check was very recent.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
      *     alert covers them
      */
     void check(
@@ -71,7 +71,7 @@ final class FindingsWatch {
             Judgement judgement,
             Evidence evidence,
             Set<String> following,
-            Set<String> toldElsewhere) {
+            Set<String> reportedElsewhere) {
         if (lasting.due()) {
             obsolete.clear(topology);
             List<Finding> found =
@@ -80,9 +80,9 @@ final class FindingsWatch {
                             topology,
                             judgement,
                             evidence,
-                            parts.snapshot(topology, !judgement.refusing().isEmpty()),
+                            componentWatch.snapshot(topology, !judgement.refusing().isEmpty()),
                             following,
-                            toldElsewhere);
+                            reportedElsewhere);
             lasting.update(
                     topology.epoch(),
                     found.isEmpty()

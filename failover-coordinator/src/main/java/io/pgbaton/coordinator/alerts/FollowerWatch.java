@@ -17,20 +17,20 @@ import java.util.function.LongSupplier;
 public final class FollowerWatch {
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final ComponentWatch parts;
+    private final ComponentWatch componentWatch;
     private final LastingFindings lasting;
     private final MisroutedPoolAlert pools;
     private final ObsoleteAlerts obsolete;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public FollowerWatch(DeciderContext decider, RecoveryContext context, LongSupplier nanos) {
+    public FollowerWatch(DeciderContext decider, RecoveryContext context, LongSupplier nanoTime) {
         this.decider = decider;
         this.context = context;
-        this.parts = new ComponentWatch(decider, context.spec(), nanos);
-        this.lasting = new LastingFindings(decider.store(), context, nanos);
-        this.pools = new MisroutedPoolAlert(decider.cached(), context, nanos);
+        this.componentWatch = new ComponentWatch(decider, context.spec(), nanoTime);
+        this.lasting = new LastingFindings(decider.store(), context, nanoTime);
+        this.pools = new MisroutedPoolAlert(decider.cached(), context, nanoTime);
         this.obsolete = new ObsoleteAlerts(decider.store(), context);
     }
 
@@ -47,7 +47,7 @@ public final class FollowerWatch {
                 context.spec(),
                 followed,
                 decider.evidence().snapshot(),
-                parts.snapshot(followed, false));
+                componentWatch.snapshot(followed, false));
     }
 
     /** Raises alerts for the findings that persist, unless the last check was very recent. */

@@ -26,19 +26,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class LastingFindings {
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * The most that one check adds to a finding's duration, however long ago the last one was. It
      * exceeds the time between the rounds of an idle cluster.
      */
-    private static final Duration LONGEST_STEP = Duration.ofSeconds(4);
+    private static final Duration MAX_STEP = Duration.ofSeconds(4);
 
     private final Store store;
     private final RecoveryContext context;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<Subject, Spell> spells = new HashMap<>();
-    private @Nullable Long lookedAt;
+    private @Nullable Long checkedAt;
 
     /** A clock in nanoseconds that advances only while checks run. */
     private long observed;
@@ -53,22 +53,22 @@ final class LastingFindings {
      *
      * @param since when the finding first appeared, in observed time
      * @param last when the finding was last present
-     * @param told whether its alert is firing
+     * @param reported whether its alert is firing
      */
-    private record Spell(long since, long last, boolean told) {}
+    private record Spell(long since, long last, boolean reported) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    LastingFindings(Store store, RecoveryContext context, LongSupplier nanos) {
+    LastingFindings(Store store, RecoveryContext context, LongSupplier nanoTime) {
         this.store = store;
         this.context = context;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     /** Returns whether the next check is due. */
     boolean due() {
-        return lookedAt == null || nanos.getAsLong() - lookedAt >= AGAIN.toNanos();
+        return checkedAt == null || nanoTime.getAsLong() - checkedAt >= CHECK_INTERVAL.toNanos();
     }
 
     /**
@@ -77,17 +77,17 @@ final class LastingFindings {
      * @param current the sealed epoch; in a new one, findings without an alert are timed from zero
      */
     void update(Epoch current, Collection<Finding> found) {
-        long now = nanos.getAsLong();
-        if (lookedAt != null) {
-            observed += Math.min(now - lookedAt, LONGEST_STEP.toNanos());
+        long now = nanoTime.getAsLong();
+        if (checkedAt != null) {
+            observed += Math.min(now - checkedAt, MAX_STEP.toNanos());
         }
-        lookedAt = now;
+        checkedAt = now;
         if (!inherited && !loadFiringAlerts(now)) {
             return;
         }
         if (!current.equals(epoch)) {
             epoch = current;
-            spells.values().removeIf(spell -> !spell.told());
+            spells.values().removeIf(spell -> !spell.reported());
         }
         found.forEach(finding -> lasts(finding, now));
         spells.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), now));
@@ -96,11 +96,11 @@ final class LastingFindings {
     private void lasts(Finding finding, long now) {
         Subject subject = new Subject(finding.kind(), finding.subject());
         Spell before = spells.getOrDefault(subject, new Spell(observed, now, false));
-        boolean told =
-                before.told()
+        boolean reported =
+                before.reported()
                         || observed - before.since() >= finding.kind().firingDelay().toNanos();
-        spells.put(subject, new Spell(before.since(), now, told));
-        if (told) {
+        spells.put(subject, new Spell(before.since(), now, reported));
+        if (reported) {
             alert(subject)
                     .raise(
                             finding.critical() ? Severity.CRITICAL : Severity.WARNING,
@@ -110,7 +110,7 @@ final class LastingFindings {
 
     private boolean isOver(Subject subject, Spell spell, long now) {
         boolean over = now - spell.last() >= subject.kind().resolveDelay().toNanos();
-        if (over && spell.told()) {
+        if (over && spell.reported()) {
             alert(subject).clear();
         }
         return over;

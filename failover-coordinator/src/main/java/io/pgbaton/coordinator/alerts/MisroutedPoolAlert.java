@@ -31,27 +31,27 @@ public final class MisroutedPoolAlert {
     /**
      * The delay before the alert fires, long enough for a restarted pool to be configured again.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Duration AGAIN = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final Supplier<Store> store;
     private final RecoveryContext context;
-    private final Timers since;
+    private final Timers timers;
 
     /**
      * @param store returns the view of etcd to read from
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public MisroutedPoolAlert(Supplier<Store> store, RecoveryContext context, LongSupplier nanos) {
+    public MisroutedPoolAlert(Supplier<Store> store, RecoveryContext context, LongSupplier nanoTime) {
         this.store = store;
         this.context = context;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /** Checks every pool's routing, unless the last check was very recent. */
     public void check(Topology topology) {
-        if (!since.claimIfDue(this, AGAIN)) {
+        if (!timers.claimIfDue(this, CHECK_INTERVAL)) {
             return;
         }
         try {
@@ -71,10 +71,10 @@ public final class MisroutedPoolAlert {
         Alert alert = new Alert(context, pool, AlertKind.POOL_NOT_FOLLOWING);
         boolean led = applied != null && applied.epoch().compareTo(topology.epoch()) >= 0;
         // Each epoch is timed separately: a pool is behind for a moment after every role change.
-        Duration behind = since.track(pool, led ? null : topology.epoch());
+        Duration behind = timers.track(pool, led ? null : topology.epoch());
         if (led) {
             alert.clear();
-        } else if (behind.compareTo(PATIENCE) >= 0) {
+        } else if (behind.compareTo(TIMEOUT) >= 0) {
             alert.raise(Severity.CRITICAL, text(pool, applied, topology));
         }
     }

@@ -21,10 +21,10 @@ final class ObsoleteAlerts {
     private static final Logger LOG = Logger.getLogger(ObsoleteAlerts.class);
 
     /** The alerts that are normally resolved when the node is seen running as a standby. */
-    private static final List<AlertKind> OF_STANDBYS =
+    private static final List<AlertKind> STANDBY_ALERTS =
             List.of(AlertKind.STRAY_PRIMARY, AlertKind.RESTART_NEEDED);
 
-    private static final List<AlertKind> OF_ANY_NODE =
+    private static final List<AlertKind> NODE_ALERTS =
             List.of(AlertKind.UNIDENTIFIED_SERVER, AlertKind.DUPLICATE_STANDBY);
 
     private final Store store;
@@ -43,7 +43,7 @@ final class ObsoleteAlerts {
     void clear(Topology topology) {
         // etcd has the cluster's data again.
         Alert.ofCluster(context, AlertKind.ETCD_LOST).clear();
-        OF_STANDBYS.forEach(kind -> Alert.ofNode(context, topology.primary(), kind).clear());
+        STANDBY_ALERTS.forEach(kind -> Alert.ofNode(context, topology.primary(), kind).clear());
         if (!compared) {
             compareWithClusterFile();
         }
@@ -62,7 +62,7 @@ final class ObsoleteAlerts {
     }
 
     private boolean isAboutSomethingRemoved(FiringAlert alert) {
-        if (AlertKind.anyMatches(OF_STANDBYS, alert) || AlertKind.anyMatches(OF_ANY_NODE, alert)) {
+        if (AlertKind.anyMatches(STANDBY_ALERTS, alert) || AlertKind.anyMatches(NODE_ALERTS, alert)) {
             return context.spec().node(alert.subject()).isEmpty();
         }
         return context.spec().backup() == null && AlertKind.Page.BACKUPS.describes(alert);

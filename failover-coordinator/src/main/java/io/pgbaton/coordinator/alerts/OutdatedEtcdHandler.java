@@ -28,24 +28,24 @@ import java.util.function.LongSupplier;
 public final class OutdatedEtcdHandler {
 
     /** The interval between attempts to continue. Each attempt uses up one epoch number. */
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Refusals refusals;
-    private final Timers since;
+    private final Timers timers;
     private final UnknownPromises promises = new UnknownPromises();
     private Optional<Consent> heard = Optional.empty();
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public OutdatedEtcdHandler(
-            RecoveryContext context, JournalStore book, Refusals refusals, LongSupplier nanos) {
+            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.refusals = refusals;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /** Returns whether etcd's data is outdated, so that no decision may be based on it. */
@@ -60,20 +60,20 @@ public final class OutdatedEtcdHandler {
      */
     public Optional<Outcome> refuseOrRecover(Evidence evidence) {
         Map<String, String> against = against(evidence);
-        if (!since.claimIfDue(this, AGAIN)) {
+        if (!timers.claimIfDue(this, RETRY_INTERVAL)) {
             return Optional.empty();
         }
-        book.load();
+        journalStore.load();
         Optional<Consent> consent =
-                book.requests().consent().filter(c -> c.validAt(context.clock().instant()));
+                journalStore.requests().consent().filter(c -> c.validAt(context.clock().instant()));
         if (consent.isPresent()) {
             if (!consent.equals(heard)) {
                 refusals.forceNextReport();
                 heard = consent;
             }
-            return Optional.of(new Adoption(context, book).resume(consent.get().author()));
+            return Optional.of(new Adoption(context, journalStore).resume(consent.get().author()));
         }
-        Epoch epoch = book.topology().map(Topology::epoch).orElse(Epoch.FIRST);
+        Epoch epoch = journalStore.topology().map(Topology::epoch).orElse(Epoch.FIRST);
         refusals.report(epoch, Veto.ETCD_BEHIND, reason(), against);
         return Optional.empty();
     }
@@ -91,7 +91,7 @@ public final class OutdatedEtcdHandler {
      * promises do not indicate data loss.
      */
     private Promise newest() {
-        Promise newest = book.highestPossiblePromise();
+        Promise newest = journalStore.highestPossiblePromise();
         return newest.epoch().equals(Epoch.NONE)
                 ? new Promise(Epoch.FIRST, newest.token())
                 : newest;
@@ -100,7 +100,7 @@ public final class OutdatedEtcdHandler {
     private Map<String, String> against(Evidence evidence) {
         Promise newest = newest();
         Map<String, String> against = new TreeMap<>();
-        book.requests()
+        journalStore.requests()
                 .staleCopyFlag()
                 .ifPresent(
                         back ->

@@ -24,22 +24,22 @@ public final class RoundReporter implements AutoCloseable {
     private final VerdictRecorder recorder;
     private final SuspicionWriter suspicion;
     private final FindingsWatch findings;
-    private final FailureForecastWriter outlook;
+    private final FailureForecastWriter forecastWriter;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public RoundReporter(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             Lease lease,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.publisher = new VerdictPublisher(context);
-        this.recorder = new VerdictRecorder(context, book, nanos);
-        this.suspicion = new SuspicionWriter(context, book.copyForOtherThread(), lease);
-        this.findings = new FindingsWatch(decider, context, book, AlertClock.of(nanos));
-        this.outlook = new FailureForecastWriter(context, book, findings::parts, nanos);
+        this.recorder = new VerdictRecorder(context, journalStore, nanoTime);
+        this.suspicion = new SuspicionWriter(context, journalStore.copyForOtherThread(), lease);
+        this.findings = new FindingsWatch(decider, context, journalStore, AlertClock.of(nanoTime));
+        this.forecastWriter = new FailureForecastWriter(context, journalStore, findings::parts, nanoTime);
     }
 
     /** Publishes and stores a verdict on the primary, and updates the suspicion. */
@@ -53,7 +53,7 @@ public final class RoundReporter implements AutoCloseable {
      * Raises alerts for differences between the cluster's state and the cluster file.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
      *     alert covers them
      */
     public void alertOnFindings(
@@ -61,8 +61,8 @@ public final class RoundReporter implements AutoCloseable {
             Judgement judgement,
             Evidence evidence,
             Set<String> following,
-            Set<String> toldElsewhere) {
-        findings.check(topology, judgement, evidence, following, toldElsewhere);
+            Set<String> reportedElsewhere) {
+        findings.check(topology, judgement, evidence, following, reportedElsewhere);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class RoundReporter implements AutoCloseable {
             Evidence evidence,
             Set<String> following,
             Function<Evidence, Forecast.Succession> successions) {
-        outlook.refresh(topology, evidence, following, successions);
+        forecastWriter.refresh(topology, evidence, following, successions);
     }
 
     /** Clears the suspicion of the primary after an epoch has been sealed. */

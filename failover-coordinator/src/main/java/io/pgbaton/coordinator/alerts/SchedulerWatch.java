@@ -20,20 +20,20 @@ public final class SchedulerWatch {
     /**
      * The delay before the alert fires, which allows for the schedulers' restart during an upgrade.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Store store;
     private final RecoveryContext context;
-    private final Timers since;
+    private final Timers timers;
     private final Alert alert;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public SchedulerWatch(Store store, RecoveryContext context, LongSupplier nanos) {
+    public SchedulerWatch(Store store, RecoveryContext context, LongSupplier nanoTime) {
         this.store = store;
         this.context = context;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
         this.alert = Alert.ofCluster(context, AlertKind.NO_BACKUP_SCHEDULER);
     }
 
@@ -45,10 +45,10 @@ public final class SchedulerWatch {
      */
     public void check() {
         boolean missing = missing();
-        Duration lasts = since.track(this, missing ? true : null);
+        Duration lasts = timers.track(this, missing ? true : null);
         if (!missing) {
             alert.clear();
-        } else if (lasts.compareTo(PATIENCE) >= 0) {
+        } else if (lasts.compareTo(TIMEOUT) >= 0) {
             alert.raise(
                     Severity.CRITICAL,
                     "no backup-scheduler is active for cluster "

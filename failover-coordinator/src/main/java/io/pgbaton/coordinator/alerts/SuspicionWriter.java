@@ -30,9 +30,9 @@ final class SuspicionWriter implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(SuspicionWriter.class);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Lease lease;
-    private final ExecutorService beside =
+    private final ExecutorService background =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("suspicion").factory());
     private final Map<String, Instant> known = new HashMap<>();
     private boolean asked;
@@ -44,11 +44,11 @@ final class SuspicionWriter implements AutoCloseable {
     private boolean loaded;
 
     /**
-     * @param book a book for the exclusive use of this writer
+     * @param journalStore a book for the exclusive use of this writer
      */
-    SuspicionWriter(RecoveryContext context, JournalStore book, Lease lease) {
+    SuspicionWriter(RecoveryContext context, JournalStore journalStore, Lease lease) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.lease = lease;
         write(() -> {});
     }
@@ -90,15 +90,15 @@ final class SuspicionWriter implements AutoCloseable {
     }
 
     private void put(@Nullable Suspicion suspicion) {
-        write(() -> book.notices().writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
+        write(() -> journalStore.notices().writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
     }
 
     private void write(Runnable work) {
-        beside.execute(
+        background.execute(
                 () -> {
                     try {
                         if (!loaded) {
-                            book.load();
+                            journalStore.load();
                             loaded = true;
                         }
                         work.run();
@@ -118,6 +118,6 @@ final class SuspicionWriter implements AutoCloseable {
     /** Stops accepting writes. Queued writes are still attempted while the lease lasts. */
     @Override
     public void close() {
-        beside.shutdown();
+        background.shutdown();
     }
 }

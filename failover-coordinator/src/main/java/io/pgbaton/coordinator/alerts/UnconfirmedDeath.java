@@ -29,22 +29,22 @@ import java.util.function.LongSupplier;
  */
 public final class UnconfirmedDeath {
 
-    private static final Duration LASTING = Duration.ofSeconds(1);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Refusals refusals;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public UnconfirmedDeath(
-            RecoveryContext context, JournalStore book, Refusals refusals, LongSupplier nanos) {
+            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.refusals = refusals;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -54,8 +54,8 @@ public final class UnconfirmedDeath {
     public void reportIfPersistent(Topology topology, Judgement judgement, Evidence evidence) {
         boolean unconfirmed =
                 judgement.deadButUnconfirmed() || !judgement.unreadableVoters().isEmpty();
-        Duration lasts = since.track(this, unconfirmed ? true : null);
-        if (!unconfirmed || lasts.compareTo(LASTING) < 0) {
+        Duration lasts = timers.track(this, unconfirmed ? true : null);
+        if (!unconfirmed || lasts.compareTo(MIN_DURATION) < 0) {
             return;
         }
         String primary = topology.primary();
@@ -67,7 +67,7 @@ public final class UnconfirmedDeath {
                     unread(judgement));
             return;
         }
-        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
                 .ifPresent(
                         refused ->

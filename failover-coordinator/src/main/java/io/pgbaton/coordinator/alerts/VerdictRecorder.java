@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
  */
 final class VerdictRecorder {
 
-    private static final Duration LASTING = Duration.ofSeconds(1);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
     private static final Map<VerdictKind, AlertKind> ALERTS =
             Map.of(
                     VerdictKind.DISK_FULL,
@@ -39,25 +39,25 @@ final class VerdictRecorder {
                     AlertKind.NO_LOGINS);
 
     private final RecoveryContext context;
-    private final JournalStore book;
-    private final Timers since;
+    private final JournalStore journalStore;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    VerdictRecorder(RecoveryContext context, JournalStore book, LongSupplier nanos) {
+    VerdictRecorder(RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
-        this.since = new Timers(nanos);
+        this.journalStore = journalStore;
+        this.timers = new Timers(nanoTime);
     }
 
     void update(Topology topology, Judgement judgement) {
         Verdict verdict = judgement.verdict();
         VerdictKind judged = verdict.kind();
         boolean lasts =
-                since.track(this, List.of(topology.epoch(), judged)).compareTo(LASTING) >= 0;
+                timers.track(this, List.of(topology.epoch(), judged)).compareTo(MIN_DURATION) >= 0;
         boolean two = verdict instanceof Verdict.SplitBrain || verdict instanceof Verdict.Zombie;
-        Optional<CurrentVerdict> known = book.notices().verdict();
+        Optional<CurrentVerdict> known = journalStore.notices().verdict();
         boolean same =
                 known.map(k -> k.is(judged) && k.epoch().equals(topology.epoch()))
                         .orElse(judged == VerdictKind.HEALTHY);
@@ -73,7 +73,7 @@ final class VerdictRecorder {
                                 judged.label(),
                                 context.clock().instant(),
                                 judgement.reason());
-        book.notices().verdict(next);
+        journalStore.notices().verdict(next);
         known.ifPresent(
                 k ->
                         VerdictKind.of(k.verdict())

@@ -17,7 +17,7 @@ import org.jboss.logging.Logger;
 public final class BackgroundTasks implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(BackgroundTasks.class);
 
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
     private final Map<String, Backoff> retries = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -49,7 +49,7 @@ public final class BackgroundTasks implements AutoCloseable {
     }
 
     private void start(String what, Runnable work, Supplier<Duration> pause) {
-        if (closed || !since.claimIfDue(what, Timers.FOREVER)) {
+        if (closed || !timers.claimIfDue(what, Timers.FOREVER)) {
             return;
         }
         Thread.ofVirtual()
@@ -63,7 +63,7 @@ public final class BackgroundTasks implements AutoCloseable {
                                         "maintenance task failed task=%s cause=%s",
                                         what, Failures.reason(e, LOG));
                             } finally {
-                                since.postpone(what, pause.get());
+                                timers.postpone(what, pause.get());
                             }
                         });
     }

@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastRoleChange {
 
-    private final Timers since;
+    private final Timers timers;
     private @Nullable Move move;
 
     private record Move(String from, String to) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public LastRoleChange(LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    public LastRoleChange(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -34,9 +34,9 @@ public final class LastRoleChange {
     public void recordSeal(String from, String to) {
         // Reset the timer: the same change can occur twice in a row, as when a primary is
         // re-adopted.
-        since.track(this, null);
+        timers.track(this, null);
         move = new Move(from, to);
-        since.track(this, move);
+        timers.track(this, move);
     }
 
     /**
@@ -47,7 +47,7 @@ public final class LastRoleChange {
         if (last == null) {
             return evidence;
         }
-        Duration ago = since.timeInState(this, last);
+        Duration ago = timers.timeInState(this, last);
         Evidence served = evidence.servedSince(last.to(), ago);
         return recent() ? served.since(last.from(), ago) : served;
     }
@@ -60,6 +60,6 @@ public final class LastRoleChange {
         Move last = move;
         return last != null
                 && !last.from().equals(last.to())
-                && since.timeInState(this, last).compareTo(AgedObservation.FRESH) <= 0;
+                && timers.timeInState(this, last).compareTo(AgedObservation.MAX_AGE) <= 0;
     }
 }

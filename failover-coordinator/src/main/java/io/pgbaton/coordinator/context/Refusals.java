@@ -29,16 +29,16 @@ public final class Refusals {
      * The delay before a refusal raises an alert. A failover that is refused only briefly continues
      * automatically.
      */
-    static final Duration LASTING = Duration.ofSeconds(10);
+    static final Duration ALERT_DELAY = Duration.ofSeconds(10);
 
     /** How often the stored refusal is updated with the WAL that remains to be replayed. */
     private static final Duration REFRESH = Duration.ofSeconds(2);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private @Nullable Veto toldVeto;
     private Epoch toldEpoch = Epoch.NONE;
-    private Set<String> toldNodes = Set.of();
+    private Set<String> reportedNodes = Set.of();
     private Instant since = Instant.EPOCH;
     private boolean called;
     private Instant storedAt = Instant.EPOCH;
@@ -49,9 +49,9 @@ public final class Refusals {
      */
     private boolean mayBeFiring = true;
 
-    public Refusals(RecoveryContext context, JournalStore book) {
+    public Refusals(RecoveryContext context, JournalStore journalStore) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     /**
@@ -68,7 +68,7 @@ public final class Refusals {
             called = false;
         }
         alertIfPersistent(veto, reason, now);
-        if (veto == toldVeto && epoch.equals(toldEpoch) && nodes.keySet().equals(toldNodes)) {
+        if (veto == toldVeto && epoch.equals(toldEpoch) && nodes.keySet().equals(reportedNodes)) {
             if (veto == Veto.WAITING_FOR_REPLAY && now.isAfter(storedAt.plus(REFRESH))) {
                 store(epoch, veto, reason, nodes);
             }
@@ -76,7 +76,7 @@ public final class Refusals {
         }
         toldVeto = veto;
         toldEpoch = epoch;
-        toldNodes = Set.copyOf(nodes.keySet());
+        reportedNodes = Set.copyOf(nodes.keySet());
         LOG.warnf("operation refused veto=%s reason=%s nodes=%s", veto.label(), reason, nodes);
         alert(veto, reason);
         store(epoch, veto, reason, nodes);
@@ -85,7 +85,7 @@ public final class Refusals {
 
     private void store(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
         storedAt = context.clock().instant();
-        book.notices()
+        journalStore.notices()
                 .refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), storedAt));
     }
 
@@ -94,7 +94,7 @@ public final class Refusals {
      * new request and waits for the result.
      */
     public void forceNextReport() {
-        toldNodes = Set.of();
+        reportedNodes = Set.of();
         toldEpoch = Epoch.NONE;
     }
 
@@ -107,8 +107,8 @@ public final class Refusals {
             mayBeFiring = false;
         }
         toldVeto = null;
-        toldNodes = Set.of();
-        book.notices().refusal(null);
+        reportedNodes = Set.of();
+        journalStore.notices().refusal(null);
     }
 
     /**
@@ -116,7 +116,7 @@ public final class Refusals {
      * reason may contain figures that change at every check.
      */
     private void alertIfPersistent(Veto veto, String reason, Instant now) {
-        if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(LASTING))) {
+        if (!called && veto.command().isEmpty() && !now.isBefore(since.plus(ALERT_DELAY))) {
             called = true;
             Alert.ofCluster(context, veto.alert()).raise(Severity.CRITICAL, reason);
         }
@@ -138,11 +138,11 @@ public final class Refusals {
      * Resolves the alert of the stored refusal, whichever decider raised it, unless that refusal
      * has the given veto.
      */
-    private void resolve(@Nullable Veto but) {
-        book.notices()
+    private void resolve(@Nullable Veto except) {
+        journalStore.notices()
                 .refusal()
                 .map(Refusal::veto)
-                .filter(label -> but == null || !label.equals(but.label()))
+                .filter(label -> except == null || !label.equals(except.label()))
                 .ifPresent(this::end);
     }
 
@@ -156,7 +156,7 @@ public final class Refusals {
 
     /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */
     private Optional<Veto> storedAlertingVeto() {
-        return book.notices()
+        return journalStore.notices()
                 .refusal()
                 .flatMap(
                         refusal ->

@@ -11,26 +11,26 @@ import java.util.function.LongSupplier;
  */
 public final class RoutineLogins {
 
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
 
-    private final Backoff pauses = new Backoff(LONGEST, LONGEST);
-    private final LongSupplier nanos;
+    private final Backoff pauses = new Backoff(MAX_INTERVAL, MAX_INTERVAL);
+    private final LongSupplier nanoTime;
     private volatile long resumeAt;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public RoutineLogins(LongSupplier nanos) {
-        this.nanos = nanos;
-        this.resumeAt = nanos.getAsLong();
+    public RoutineLogins(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.resumeAt = nanoTime.getAsLong();
     }
 
     /** Suspends the checks for 30 to 60 s from now. */
     public void suspend() {
-        resumeAt = nanos.getAsLong() + pauses.next().toNanos();
+        resumeAt = nanoTime.getAsLong() + pauses.next().toNanos();
     }
 
     public boolean areSuspended() {
-        return nanos.getAsLong() - resumeAt < 0;
+        return nanoTime.getAsLong() - resumeAt < 0;
     }
 }

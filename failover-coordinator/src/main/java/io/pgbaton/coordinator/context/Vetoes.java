@@ -34,21 +34,21 @@ import java.util.stream.Collectors;
 public final class Vetoes {
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final FleetBudget fleet;
-    private final AsyncDataLossEstimate exposure;
+    private final AsyncDataLossEstimate dataLoss;
 
     /**
-     * @param exposure the last known WAL position of the primary
+     * @param dataLoss the last known WAL position of the primary
      */
     public Vetoes(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             FleetBudget fleet,
-            AsyncDataLossEstimate exposure) {
-        this.exposure = exposure;
+            AsyncDataLossEstimate dataLoss) {
+        this.dataLoss = dataLoss;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.fleet = fleet;
     }
 
@@ -109,7 +109,7 @@ public final class Vetoes {
      */
     public boolean wouldAllowFailover(
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
-        return Quorum.rules(topology, book.epochs()).stream().allMatch(QuorumRule::synchronous)
+        return Quorum.rules(topology, journalStore.epochs()).stream().allMatch(QuorumRule::synchronous)
                 && firstVeto(topology, judgement, evidence).isEmpty()
                 && delay(topology, judgement, evidence, failingFor).isEmpty()
                 && fleet.exceeded(failover(topology, judgement)).isEmpty();
@@ -118,7 +118,7 @@ public final class Vetoes {
     private Optional<Objection> delay(
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
         return FailoverDelay.forPrimary(
-                        context.spec(), topology, book.epochs(), evidence, failingFor)
+                        context.spec(), topology, journalStore.epochs(), evidence, failingFor)
                 .or(
                         () ->
                                 FailoverDelay.forReplay(
@@ -134,7 +134,7 @@ public final class Vetoes {
         if (context.spec().failover().mode() != ClusterSpec.Mode.AUTOMATIC) {
             return Optional.of(advised(topology, evidence));
         }
-        Optional<Hold> hold = book.requests().holdInForce(now());
+        Optional<Hold> hold = journalStore.requests().holdInForce(now());
         if (hold.isPresent()) {
             boolean fleets = hold.get().kind() == Hold.Kind.FLEET_BUDGET;
             return Optional.of(
@@ -143,12 +143,12 @@ public final class Vetoes {
                             "set by " + hold.get().author() + ", " + hold.get().reason()));
         }
         String primary = topology.primary();
-        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         Optional<CandidateChoice.Outcome.Refused> dry =
                 DryCheck.checkAutomatic(context.spec(), rules, evidence, primary, primary)
                         .or(
                                 () ->
-                                        exposure.veto(
+                                        dataLoss.veto(
                                                 context.spec(),
                                                 rules,
                                                 evidence,
@@ -176,7 +176,7 @@ public final class Vetoes {
             return new Forecast.Succession.Nobody(
                     "the primary's failure could not be confirmed: " + judgement.reason(), false);
         }
-        List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
         String primary = topology.primary();
         List<String> blocked =
                 context.restart().unavailableReason().isEmpty()
@@ -202,15 +202,15 @@ public final class Vetoes {
      * healthy.
      */
     public void releaseFleetHold() {
-        if (book.requests().hold().filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET).isPresent()) {
-            book.requests().hold(null);
+        if (journalStore.requests().hold().filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET).isPresent()) {
+            journalStore.requests().hold(null);
         }
     }
 
     private Objection advised(Topology topology, Evidence evidence) {
         Advice advice =
                 Advice.of(
-                        context.spec(), topology, Quorum.rules(topology, book.epochs()), evidence);
+                        context.spec(), topology, Quorum.rules(topology, journalStore.epochs()), evidence);
         String mode = context.spec().failover().mode().name().toLowerCase(Locale.ROOT);
         return new Objection(
                 Veto.NOT_AUTOMATIC,
@@ -219,7 +219,7 @@ public final class Vetoes {
     }
 
     private void freeze(String why) {
-        book.requests().hold(new Hold(Hold.Kind.FLEET_BUDGET, "pgbaton", why, now(), null));
+        journalStore.requests().hold(new Hold(Hold.Kind.FLEET_BUDGET, "pgbaton", why, now(), null));
     }
 
     /** Describes the failover that would start now, as the fleet budget counts it. */

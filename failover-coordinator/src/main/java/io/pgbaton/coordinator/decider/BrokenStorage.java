@@ -29,11 +29,11 @@ final class BrokenStorage {
     private static final Logger LOG = Logger.getLogger(BrokenStorage.class);
 
     /** How long the error must last before the voters test it, and the pause between two tests. */
-    private static final Duration LASTING = Duration.ofSeconds(10);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final JournalStore book;
-    private final Timers since;
+    private final JournalStore journalStore;
+    private final Timers timers;
     private final Executor background;
 
     /**
@@ -45,13 +45,13 @@ final class BrokenStorage {
     private Epoch tested = Epoch.NONE;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     BrokenStorage(
-            RecoveryContext context, JournalStore book, LongSupplier nanos, Executor background) {
+            RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime, Executor background) {
         this.context = context;
-        this.book = book;
-        this.since = new Timers(nanos);
+        this.journalStore = journalStore;
+        this.timers = new Timers(nanoTime);
         this.background = background;
     }
 
@@ -61,7 +61,7 @@ final class BrokenStorage {
     boolean testOrConvict(Topology topology, Verdict verdict) {
         StorageError error = verdict instanceof Verdict.NoLogins logins ? logins.storage() : null;
         if (error == null
-                || error.lasted().compareTo(LASTING) < 0
+                || error.lasted().compareTo(MIN_DURATION) < 0
                 || context.spec().failover().noLogins().isZero()) {
             tested = Epoch.NONE;
             return false;
@@ -72,11 +72,11 @@ final class BrokenStorage {
         }
         Set<String> result = confirming;
         for (String voter : topology.voters()) {
-            if (since.claimIfDue(voter, Timers.FOREVER)) {
+            if (timers.claimIfDue(voter, Timers.FOREVER)) {
                 background.execute(() -> test(topology, voter, error, result));
             }
         }
-        return Quorum.hasEnoughRevoked(Quorum.rules(topology, book.epochs()), Set.copyOf(result));
+        return Quorum.hasEnoughRevoked(Quorum.rules(topology, journalStore.epochs()), Set.copyOf(result));
     }
 
     /**
@@ -108,7 +108,7 @@ final class BrokenStorage {
                         voter, confirms, error.message());
             }
         } finally {
-            since.postpone(voter, LASTING);
+            timers.postpone(voter, MIN_DURATION);
         }
     }
 }

@@ -28,9 +28,9 @@ public final class DeciderElection implements AutoCloseable {
                         decider.timing().ttl(),
                         new LeaderElection.Listener() {
                             @Override
-                            public void onElected(LeaderGuard fence, Lease lease) {
+                            public void onElected(LeaderGuard leaderGuard, Lease lease) {
                                 lease.onLost(decider.routineLogins()::suspend);
-                                begin(new Term(decider, fence, lease, turns));
+                                begin(new Term(decider, leaderGuard, lease, turns));
                             }
 
                             @Override

@@ -28,34 +28,34 @@ import java.util.function.LongSupplier;
 final class Failovers {
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final FleetBudget fleet;
     private final Refusals refusals;
-    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
+    private final AsyncDataLossEstimate dataLoss = new AsyncDataLossEstimate();
     private final StuckPrimary stuck;
     private final BrokenStorage storage;
     private final UnconfirmedDeath unconfirmed;
     private final Vetoes vetoes;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     Failovers(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             FleetBudget fleet,
             Refusals refusals,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.fleet = fleet;
         this.refusals = refusals;
-        this.stuck = new StuckPrimary(context, book, refusals, nanos);
-        this.storage = new BrokenStorage(context, book, nanos, Thread::startVirtualThread);
-        this.unconfirmed = new UnconfirmedDeath(context, book, refusals, nanos);
-        this.since = new Timers(nanos);
-        this.vetoes = new Vetoes(context, book, fleet, exposure);
+        this.stuck = new StuckPrimary(context, journalStore, refusals, nanoTime);
+        this.storage = new BrokenStorage(context, journalStore, nanoTime, Thread::startVirtualThread);
+        this.unconfirmed = new UnconfirmedDeath(context, journalStore, refusals, nanoTime);
+        this.timers = new Timers(nanoTime);
+        this.vetoes = new Vetoes(context, journalStore, fleet, dataLoss);
     }
 
     /**
@@ -69,31 +69,31 @@ final class Failovers {
         boolean failing =
                 verdict.convicts()
                         || judgement.redial()
-                        || book.openJournal().isPresent()
+                        || journalStore.openJournal().isPresent()
                         || (verdict instanceof Verdict.NoLogins logins && logins.storage() != null);
         if (failing) {
-            since.track(this, topology.epoch());
+            timers.track(this, topology.epoch());
         } else if (verdict.servesClients() || verdict instanceof Verdict.UnreachableFrom) {
-            since.track(this, null);
+            timers.track(this, null);
         }
         return judgement;
     }
 
     private Duration failingFor(Topology topology) {
-        return since.timeInState(this, topology.epoch());
+        return timers.timeInState(this, topology.epoch());
     }
 
     /** Returns a run of an automatic recovery, which may still wait for the primary. */
     Recovery recovery(Topology topology) {
         return new Recovery(
                 context,
-                book,
+                journalStore,
                 FailoverDelay.mayWaitForPrimary(context.spec(), failingFor(topology)));
     }
 
     /** Records the primary's latest observed WAL position. */
     void recordPrimaryPosition(Topology topology, Evidence evidence) {
-        exposure.recordPrimaryPosition(topology, evidence);
+        dataLoss.recordPrimaryPosition(topology, evidence);
     }
 
     /**

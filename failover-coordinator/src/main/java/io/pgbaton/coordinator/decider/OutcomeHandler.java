@@ -27,11 +27,11 @@ final class OutcomeHandler {
 
     private static final Logger LOG = Logger.getLogger(OutcomeHandler.class);
 
-    private final JournalStore book;
-    private final RoundReporter news;
+    private final JournalStore journalStore;
+    private final RoundReporter reporter;
     private final Refusals refusals;
     private final LastRoleChange lastRoleChange;
-    private final Timers since;
+    private final Timers timers;
 
     /**
      * The phase in which a promotion was last found in progress. A later failure, such as a
@@ -46,14 +46,14 @@ final class OutcomeHandler {
     }
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    OutcomeHandler(JournalStore book, RoundReporter news, Refusals refusals, LongSupplier nanos) {
-        this.book = book;
-        this.news = news;
+    OutcomeHandler(JournalStore journalStore, RoundReporter reporter, Refusals refusals, LongSupplier nanoTime) {
+        this.journalStore = journalStore;
+        this.reporter = reporter;
         this.refusals = refusals;
-        this.lastRoleChange = new LastRoleChange(nanos);
-        this.since = new Timers(nanos);
+        this.lastRoleChange = new LastRoleChange(nanoTime);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -68,7 +68,7 @@ final class OutcomeHandler {
                 stopRecoveryTimer();
                 lastRoleChange.recordSeal(from, topology.primary());
                 LOG.infof("sealed epoch=%s primary=%s", topology.epoch(), topology.primary());
-                news.clearSuspicion();
+                reporter.clearSuspicion();
                 refusals.clear();
             }
             case Outcome.RolledBack(String why) -> {
@@ -78,20 +78,20 @@ final class OutcomeHandler {
             case Outcome.Refused(Veto veto, Map<String, String> nodes) ->
                     refusals.report(epoch, veto, veto.text(), nodes);
             case Outcome.Open(Veto veto, String reason, Map<String, String> nodes) -> {
-                Phase phase = book.openJournal().map(Phase::of).orElse(null);
-                since.track(this, phase);
+                Phase phase = journalStore.openJournal().map(Phase::of).orElse(null);
+                timers.track(this, phase);
                 if (veto == Veto.PROMOTION_SLOW) {
                     promoting = phase;
                 }
                 refusals.report(
-                        book.openJournal().map(Journal::epoch).orElse(epoch), veto, reason, nodes);
+                        journalStore.openJournal().map(Journal::epoch).orElse(epoch), veto, reason, nodes);
             }
         }
     }
 
     /** Stops timing the recovery, which has ended successfully or otherwise. */
     void stopRecoveryTimer() {
-        since.track(this, null);
+        timers.track(this, null);
     }
 
     /**
@@ -99,7 +99,7 @@ final class OutcomeHandler {
      * each phase.
      */
     Duration timeWithoutProgress(@Nullable Journal open) {
-        return open == null ? Duration.ZERO : since.timeInState(this, Phase.of(open));
+        return open == null ? Duration.ZERO : timers.timeInState(this, Phase.of(open));
     }
 
     /** Returns whether the candidate's promotion was found in progress in the journal's phase. */

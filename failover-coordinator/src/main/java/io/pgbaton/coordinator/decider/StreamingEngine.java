@@ -49,41 +49,41 @@ final class StreamingEngine implements ActiveSiteEngine {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
-    private final RoundReporter news;
+    private final RoundReporter reporter;
     private final InPlaceRestores restorations;
-    private final OutdatedEtcdHandler behind;
+    private final OutdatedEtcdHandler outdatedEtcd;
     private final MajorUpgrades upgrades;
-    private final OperatorRequests orders;
+    private final OperatorRequests requests;
     private final Failovers failovers;
-    private final ClusterMaintenance upkeep;
+    private final ClusterMaintenance maintenance;
     private final ReadinessWatch readiness;
     private final SealDiagnosis diagnosis;
     private final OutcomeHandler outcomes;
     private boolean calm;
 
     StreamingEngine(
-            DeciderContext decider, RecoveryContext context, JournalStore book, Lease lease) {
-        LongSupplier nanos = System::nanoTime;
-        Refusals refusals = new Refusals(context, book);
+            DeciderContext decider, RecoveryContext context, JournalStore journalStore, Lease lease) {
+        LongSupplier nanoTime = System::nanoTime;
+        Refusals refusals = new Refusals(context, journalStore);
         RecoveryContext checking = context.withDialer(decider.dialer());
-        this.readiness = new ReadinessWatch(checking, AlertClock.of(nanos), decider);
-        this.diagnosis = new SealDiagnosis(checking, nanos);
+        this.readiness = new ReadinessWatch(checking, AlertClock.of(nanoTime), decider);
+        this.diagnosis = new SealDiagnosis(checking, nanoTime);
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses =
                 new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
-        this.news = new RoundReporter(decider, context, book, lease, nanos);
-        this.restorations = new InPlaceRestores(context, book, nanos);
-        this.upgrades = new MajorUpgrades(decider, context, book, pauses, nanos);
-        this.behind = new OutdatedEtcdHandler(context, book, refusals, nanos);
-        this.orders =
-                new OperatorRequests(decider, context, book, pauses, readiness, refusals, nanos);
-        this.failovers = new Failovers(context, book, decider.fleet(), refusals, nanos);
-        this.upkeep = new ClusterMaintenance(decider, context, book, readiness);
-        this.outcomes = new OutcomeHandler(book, news, refusals, nanos);
+        this.reporter = new RoundReporter(decider, context, journalStore, lease, nanoTime);
+        this.restorations = new InPlaceRestores(context, journalStore, nanoTime);
+        this.upgrades = new MajorUpgrades(decider, context, journalStore, pauses, nanoTime);
+        this.outdatedEtcd = new OutdatedEtcdHandler(context, journalStore, refusals, nanoTime);
+        this.requests =
+                new OperatorRequests(decider, context, journalStore, pauses, readiness, refusals, nanoTime);
+        this.failovers = new Failovers(context, journalStore, decider.fleet(), refusals, nanoTime);
+        this.maintenance = new ClusterMaintenance(decider, context, journalStore, readiness);
+        this.outcomes = new OutcomeHandler(journalStore, reporter, refusals, nanoTime);
     }
 
     @Override
@@ -110,7 +110,7 @@ final class StreamingEngine implements ActiveSiteEngine {
     public void adopt() {
         if (!advanceRestoreIfRunning("")
                 && !handleOutdatedEtcd("", decider.evidence().snapshot())) {
-            outcomes.handle("", new Adoption(context, book).adopt(), Epoch.FIRST);
+            outcomes.handle("", new Adoption(context, journalStore).adopt(), Epoch.FIRST);
         }
     }
 
@@ -150,13 +150,13 @@ final class StreamingEngine implements ActiveSiteEngine {
         if (advanceRestoreIfRunning(round.from()) || handleOutdatedEtcd(round.from(), evidence)) {
             return;
         }
-        upkeep.restartBlockedStandbys(evidence, open != null);
+        maintenance.restartBlockedStandbys(evidence, open != null);
         if (open == null) {
-            upkeep.endSilentStreams(topology, evidence);
+            maintenance.endSilentStreams(topology, evidence);
             tell(round);
         }
         Optional<Outcome> ordered =
-                orders.handleFailover(topology, round.judgement(), evidence, open);
+                requests.handleFailover(topology, round.judgement(), evidence, open);
         if (ordered.isPresent()) {
             ended(round, ordered.get());
             return;
@@ -166,7 +166,7 @@ final class StreamingEngine implements ActiveSiteEngine {
                         new NextStep.Seen(
                                 spec(),
                                 topology,
-                                book.epochs(),
+                                journalStore.epochs(),
                                 open,
                                 outcomes.timeWithoutProgress(open),
                                 outcomes.isPromoting(open),
@@ -184,39 +184,39 @@ final class StreamingEngine implements ActiveSiteEngine {
 
     private void tell(Round round) {
         failovers.recordPrimaryPosition(round.topology(), round.evidence());
-        news.publishVerdict(round.topology(), round.judgement());
-        news.alertOnFindings(
+        reporter.publishVerdict(round.topology(), round.judgement());
+        reporter.alertOnFindings(
                 round.topology(),
                 round.judgement(),
                 round.evidence(),
                 round.following(),
-                upkeep.exemptFromAlert(round.topology(), round.evidence()));
+                maintenance.exemptFromAlert(round.topology(), round.evidence()));
     }
 
     private void abandon(Round round, Journal open, String why) {
         LOG.warnf("abandoned epoch=%s cause=%s", open.epoch(), why);
         outcomes.stopRecoveryTimer();
-        Outcome outcome = new Recovery(context, book).abandon(open, why);
+        Outcome outcome = new Recovery(context, journalStore).abandon(open, why);
         outcomes.handle(round.from(), outcome, open.epoch().next());
     }
 
     private void resume(Round round, Journal open) {
         Outcome outcome =
                 open.kind() == Journal.Kind.SWITCHOVER
-                        ? new Switchover(context, book, pauses).resume(open)
+                        ? new Switchover(context, journalStore, pauses).resume(open)
                         : failovers.recovery(round.topology()).resume(open);
         ended(round, diagnosis.withDiagnosis(open, outcome));
-        book.openJournal().ifPresent(still -> upkeep.restartNodesForSeal(still, round.topology()));
+        journalStore.openJournal().ifPresent(still -> maintenance.restartNodesForSeal(still, round.topology()));
     }
 
     private void replace(Round round) {
-        orders.releaseRestartHold(round.topology(), round.judgement());
+        requests.releaseRestartHold(round.topology(), round.judgement());
         Optional<Outcome> begun =
                 failovers.begin(round.topology(), round.judgement(), round.evidence());
         if (begun.isPresent()) {
             ended(round, begun.get());
         } else if (round.judgement().verdict() instanceof Verdict.Stuck) {
-            upkeep.repairStandbysAndRule(round.topology(), round.evidence());
+            maintenance.repairStandbysAndRule(round.topology(), round.evidence());
         }
     }
 
@@ -226,7 +226,7 @@ final class StreamingEngine implements ActiveSiteEngine {
         Judgement judgement = round.judgement();
         failovers.reportUnconfirmedFailure(topology, judgement, evidence);
         Optional<Outcome> moved =
-                orders.handleRestartsAndSwitchovers(topology, judgement, evidence);
+                requests.handleRestartsAndSwitchovers(topology, judgement, evidence);
         if (moved.isPresent()) {
             ended(round, moved.get());
             return;
@@ -237,18 +237,18 @@ final class StreamingEngine implements ActiveSiteEngine {
                 ended(round, exchanged.get());
                 return;
             }
-            if (!orders.wasPolicySwitchoverBlocked()) {
+            if (!requests.wasPolicySwitchoverBlocked()) {
                 outcomes.clearRefusal();
             }
             failovers.releaseFleetHold();
-            upkeep.maintainWhileServing(topology, evidence, outcomes.primaryChangedRecently());
+            maintenance.maintainWhileServing(topology, evidence, outcomes.primaryChangedRecently());
         } else if (failovers.vetoed()) {
-            upkeep.repairStandbysAndRule(topology, evidence);
+            maintenance.repairStandbysAndRule(topology, evidence);
         }
-        upkeep.fenceStrayPrimaries(topology, evidence);
+        maintenance.fenceStrayPrimaries(topology, evidence);
         calm = judgement.verdict() instanceof Verdict.Healthy;
         if (calm) {
-            news.updateOutlook(
+            reporter.updateOutlook(
                     topology,
                     evidence,
                     round.following(),
@@ -266,7 +266,7 @@ final class StreamingEngine implements ActiveSiteEngine {
                 .ifPresent(
                         outcome ->
                                 outcomes.handle(
-                                        primary, outcome, book.highestPossiblePromise().epoch()));
+                                        primary, outcome, journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 
@@ -275,15 +275,15 @@ final class StreamingEngine implements ActiveSiteEngine {
      * the nodes' records if an operator has consented.
      */
     private boolean handleOutdatedEtcd(String primary, Evidence evidence) {
-        if (!behind.isOutdated(evidence)) {
+        if (!outdatedEtcd.isOutdated(evidence)) {
             return false;
         }
-        book.topology().ifPresent(topology -> orders.refuse(topology, behind.reason()));
-        behind.refuseOrRecover(evidence)
+        journalStore.topology().ifPresent(topology -> requests.refuse(topology, outdatedEtcd.reason()));
+        outdatedEtcd.refuseOrRecover(evidence)
                 .ifPresent(
                         outcome ->
                                 outcomes.handle(
-                                        primary, outcome, book.highestPossiblePromise().epoch()));
+                                        primary, outcome, journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 
@@ -291,19 +291,19 @@ final class StreamingEngine implements ActiveSiteEngine {
         Outcome explained =
                 ReplayDiagnosis.explain(
                         outcome,
-                        Quorum.rules(round.topology(), book.epochs()),
+                        Quorum.rules(round.topology(), journalStore.epochs()),
                         decider.evidence().snapshot());
         outcomes.handle(round.from(), explained, round.epoch());
     }
 
     @Override
     public void refuse(Topology topology, String why) {
-        orders.refuse(topology, why);
+        requests.refuse(topology, why);
     }
 
     @Override
     public void close() {
-        news.close();
-        upkeep.close();
+        reporter.close();
+        maintenance.close();
     }
 }

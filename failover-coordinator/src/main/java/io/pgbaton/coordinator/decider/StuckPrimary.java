@@ -33,22 +33,22 @@ final class StuckPrimary {
     private static final Logger LOG = Logger.getLogger(StuckPrimary.class);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Refusals refusals;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private volatile Redialing redialing = new Redialing.Idle();
     private Epoch redialed = Epoch.NONE;
     private boolean vetoed;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     StuckPrimary(
-            RecoveryContext context, JournalStore book, Refusals refusals, LongSupplier nanos) {
+            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.refusals = refusals;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -59,11 +59,11 @@ final class StuckPrimary {
      */
     boolean redialOrConvict(Topology topology, Judgement judgement, BooleanSupplier mayRedial) {
         Duration silence = context.spec().failover().silence();
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         Redialing known = redialing;
         vetoed = false;
         if (known.stillStuck(judgement.verdict(), silence, now)) {
-            List<QuorumRule> rules = Quorum.rules(topology, book.epochs());
+            List<QuorumRule> rules = Quorum.rules(topology, journalStore.epochs());
             if (known.convicts(judgement.verdict(), rules, silence, now)) {
                 return true;
             }
@@ -88,7 +88,7 @@ final class StuckPrimary {
     Set<String> reconnecting(Topology topology) {
         return topology.epoch().equals(redialed)
                         && redialing.isInGrace(
-                                context.spec().failover().silence(), nanos.getAsLong())
+                                context.spec().failover().silence(), nanoTime.getAsLong())
                 ? Set.copyOf(topology.voters())
                 : Set.of();
     }
@@ -109,7 +109,7 @@ final class StuckPrimary {
     private void redial(Topology topology) {
         redialed = topology.epoch();
         redialing = new Redialing.Underway();
-        Redial redial = new Redial(context.access(new Promise(topology.epoch(), book.token())));
+        Redial redial = new Redial(context.access(new Promise(topology.epoch(), journalStore.token())));
         Set<String> took = new ConcurrentSkipListSet<>();
         Map<String, String> against = new ConcurrentSkipListMap<>();
         List<Thread> threads = new ArrayList<>();
@@ -139,7 +139,7 @@ final class StuckPrimary {
                                     new Redialing.Done(
                                             Set.copyOf(took),
                                             Map.copyOf(against),
-                                            nanos.getAsLong());
+                                            nanoTime.getAsLong());
                         });
     }
 

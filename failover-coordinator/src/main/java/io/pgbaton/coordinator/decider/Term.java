@@ -45,7 +45,7 @@ final class Term implements Runnable {
 
     private static final Logger LOG = Logger.getLogger(Term.class);
     private static final Duration TICK = Duration.ofMillis(50);
-    private static final Duration CALM_TICK = Duration.ofMillis(250);
+    private static final Duration WAITING_TICK = Duration.ofMillis(250);
     private static final Duration IDLE_TICK = Duration.ofSeconds(1);
     private static final Duration SLEEPING_TICK = Duration.ofSeconds(3);
 
@@ -53,7 +53,7 @@ final class Term implements Runnable {
     private static final Duration SLEEP_AFTER = Duration.ofSeconds(30);
 
     /** How long a new term waits for the monitors' observations before its first verdict. */
-    private static final Duration FIRST_SIGHT = Duration.ofMillis(200);
+    private static final Duration FIRST_OBSERVATION_WAIT = Duration.ofMillis(200);
 
     private static final Duration KEEP_WARM = Duration.ofSeconds(1);
     private static final Duration RETRY = Duration.ofMillis(200);
@@ -62,7 +62,7 @@ final class Term implements Runnable {
     private final Lease lease;
     private final Turns turns;
     private final StepGuard guard;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final WarmDialer warm;
     private final AlertBoard alerts;
     private final IdentityWatch identities;
@@ -75,17 +75,17 @@ final class Term implements Runnable {
     private @Nullable Engine engine;
     private boolean introduced;
     private long retryAt = System.nanoTime();
-    private long bookRevision;
+    private long storeRevision;
     private long warmAt = System.nanoTime();
-    private final long sightedBy = System.nanoTime() + FIRST_SIGHT.toNanos();
+    private final long sightedBy = System.nanoTime() + FIRST_OBSERVATION_WAIT.toNanos();
     private boolean calm;
     private boolean waiting;
     private long observedBy = System.nanoTime();
     private long changedAt = System.nanoTime();
 
-    Term(DeciderContext given, LeaderGuard fence, Lease lease, Turns turns) {
+    Term(DeciderContext given, LeaderGuard leaderGuard, Lease lease, Turns turns) {
         this.turns = turns;
-        this.identities = new IdentityWatch(given, fence, System::nanoTime);
+        this.identities = new IdentityWatch(given, leaderGuard, System::nanoTime);
         this.decider = given.withDialer(identities.dialer());
         this.lease = lease;
         StepGuard leaseGuard = new LeaseGuard(lease, decider.timing().margin());
@@ -98,14 +98,14 @@ final class Term implements Runnable {
         this.warm = new WarmDialer(decider.dialer(), System::nanoTime);
         this.alerts =
                 new AlertBoard(
-                        decider.store(), decider.cluster(), fence, decider.events()::publish);
-        this.book = new JournalStore(decider.store(), decider.cluster(), fence, guard);
-        this.routes = identities.routes(book.token(), System::nanoTime);
+                        decider.store(), decider.cluster(), leaderGuard, decider.events()::publish);
+        this.journalStore = new JournalStore(decider.store(), decider.cluster(), leaderGuard, guard);
+        this.routes = identities.routes(journalStore.token(), System::nanoTime);
         this.migrations =
                 new Migrations(
                         decider,
-                        fence,
-                        book,
+                        leaderGuard,
+                        journalStore,
                         spec -> decider.recovery(spec, guard, decider.dialer(), alerts));
     }
 
@@ -121,14 +121,14 @@ final class Term implements Runnable {
     }
 
     private void runTerm(Runnable advance) {
-        LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), book.token());
+        LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), journalStore.token());
         NodePods pods = decider.pods();
-        PodLabeler doors = pods == null ? null : new PodLabeler(decider, pods, alerts);
+        PodLabeler podLabeler = pods == null ? null : new PodLabeler(decider, pods, alerts);
         try {
             serve(advance);
         } finally {
-            if (doors != null) {
-                doors.close();
+            if (podLabeler != null) {
+                podLabeler.close();
             }
             // Whatever ended the term, release the lease so that another decider is elected
             // immediately.
@@ -141,7 +141,7 @@ final class Term implements Runnable {
             alerts.close();
             warm.close();
             lease.close();
-            LOG.infof("decider term ended cluster=%s token=%d", decider.cluster(), book.token());
+            LOG.infof("decider term ended cluster=%s token=%d", decider.cluster(), journalStore.token());
         }
     }
 
@@ -153,7 +153,7 @@ final class Term implements Runnable {
             advance.run();
             try {
                 if (!loaded) {
-                    book.load();
+                    journalStore.load();
                     loaded = true;
                 }
                 try {
@@ -164,7 +164,7 @@ final class Term implements Runnable {
                 } finally {
                     decider.evidence()
                             .setActivity(
-                                    activity(), book.topology().map(Topology::primary).orElse(""));
+                                    activity(), journalStore.topology().map(Topology::primary).orElse(""));
                 }
                 long known = news;
                 news = decider.evidence().await(known, tick());
@@ -199,12 +199,12 @@ final class Term implements Runnable {
      * of its own, never waits for a turn.
      */
     private boolean mayRun() {
-        if (book.openJournal().isPresent()) {
+        if (journalStore.openJournal().isPresent()) {
             return true;
         }
         ClusterView view = decider.view().orElse(null);
         ClusterSpec spec = view == null ? null : view.spec();
-        Topology topology = book.topology().orElse(null);
+        Topology topology = journalStore.topology().orElse(null);
         if (view == null
                 || spec == null
                 || topology == null
@@ -219,7 +219,7 @@ final class Term implements Runnable {
                 decider.evidence().snapshot().of(topology.primary()).values().stream()
                         .anyMatch(AgedObservation::hintsAtFailure);
         if (!turns.claim(decider.cluster(), failing)) {
-            observedBy = System.nanoTime() + AgedObservation.FRESH.toNanos();
+            observedBy = System.nanoTime() + AgedObservation.MAX_AGE.toNanos();
             return false;
         }
         // The monitors learn of the turn only with the next poll.
@@ -228,10 +228,10 @@ final class Term implements Runnable {
 
     private Duration tick() {
         if (!calm) {
-            return waiting || awaitsEvidence() ? CALM_TICK : TICK;
+            return waiting || awaitsEvidence() ? WAITING_TICK : TICK;
         }
         if (!decider.evidence().isIdle()) {
-            return CALM_TICK;
+            return WAITING_TICK;
         }
         return System.nanoTime() - changedAt < SLEEP_AFTER.toNanos() ? IDLE_TICK : SLEEPING_TICK;
     }
@@ -242,11 +242,11 @@ final class Term implements Runnable {
      */
     private boolean awaitsEvidence() {
         ClusterSpec spec = decider.view().map(ClusterView::spec).orElse(null);
-        Topology topology = book.topology().orElse(null);
+        Topology topology = journalStore.topology().orElse(null);
         return spec != null
                 && spec.sites() == null
                 && topology != null
-                && book.openJournal().isEmpty()
+                && journalStore.openJournal().isEmpty()
                 && decider.evidence().snapshot().of(topology.primary()).values().stream()
                         .noneMatch(AgedObservation::fresh);
     }
@@ -266,12 +266,12 @@ final class Term implements Runnable {
     private boolean needsPromptEvidence(ClusterView view) {
         return view.spec() == null
                 || view.spec().sites() != null
-                || book.topology().filter(Term::isSynchronous).isEmpty();
+                || journalStore.topology().filter(Term::isSynchronous).isEmpty();
     }
 
     private boolean hasOperation(ClusterView view) {
         return view.hasOpenRequest()
-                || book.migration().current().filter(one -> !one.finished()).isPresent();
+                || journalStore.migration().current().filter(one -> !one.finished()).isPresent();
     }
 
     private static boolean isSynchronous(Topology topology) {
@@ -290,8 +290,8 @@ final class Term implements Runnable {
             return;
         }
         if (requestsChanged(view.get())) {
-            book.load();
-            bookRevision = view.get().revision();
+            journalStore.load();
+            storeRevision = view.get().revision();
         }
         if (!migrations.advance(view.get().spec(), wasCalm)) {
             closeEngine();
@@ -302,7 +302,7 @@ final class Term implements Runnable {
         RecoveryContext context = decider.recovery(now.spec(), guard, warm, alerts);
         identities.startDueChecks(view.get(), context);
         routes.startDueTests(view.get(), context);
-        Optional<Topology> topology = book.topology();
+        Optional<Topology> topology = journalStore.topology();
         if (!introduced) {
             // The previous decider may have died after sealing an epoch and before publishing it.
             topology.ifPresent(now::publishTopology);
@@ -311,13 +311,13 @@ final class Term implements Runnable {
         if (topology.isEmpty()) {
             if (due()) {
                 now.adopt();
-                if (book.topology().isEmpty() && book.openJournal().isEmpty()) {
+                if (journalStore.topology().isEmpty() && journalStore.openJournal().isEmpty()) {
                     retryAt = System.nanoTime() + adoptions.next().toNanos();
                 }
             }
             return;
         }
-        Journal open = book.openJournal().orElse(null);
+        Journal open = journalStore.openJournal().orElse(null);
         if (open == null ? sighted(view.get().spec()) : due()) {
             now.runRound(topology.get(), open);
             calm = now.wasHealthy();
@@ -345,7 +345,7 @@ final class Term implements Runnable {
      * revision decreases when etcd has lost data.
      */
     private boolean requestsChanged(ClusterView view) {
-        return view.revision() != bookRevision && !book.requests().isUpToDateWith(view);
+        return view.revision() != storeRevision && !journalStore.requests().isUpToDateWith(view);
     }
 
     private Engine engine(ClusterSpec spec) {
@@ -353,12 +353,12 @@ final class Term implements Runnable {
         if (current == null || !current.spec().equals(spec)) {
             closeEngine();
             adoptions.reset();
-            book.restrictEpochsToSite(spec);
+            journalStore.restrictEpochsToSite(spec);
             RecoveryContext context = decider.recovery(spec, guard, warm, alerts);
             current =
                     switch (spec.engine()) {
                         case STREAMING -> streaming(context);
-                        case PATRONI -> new PatroniEngine(decider, context, book, lease);
+                        case PATRONI -> new PatroniEngine(decider, context, journalStore, lease);
                     };
             engine = current;
         }
@@ -374,11 +374,11 @@ final class Term implements Runnable {
     }
 
     private Engine streaming(RecoveryContext context) {
-        Supplier<ActiveSiteEngine> home = () -> new StreamingEngine(decider, context, book, lease);
+        Supplier<ActiveSiteEngine> home = () -> new StreamingEngine(decider, context, journalStore, lease);
         if (context.spec().sites() != null) {
-            return new SiteEngine(decider, context, book, home);
+            return new SiteEngine(decider, context, journalStore, home);
         }
-        SiteEngine.clearSiteAlerts(context, book);
+        SiteEngine.clearSiteAlerts(context, journalStore);
         return home.get();
     }
 

@@ -19,29 +19,29 @@ public final class Turns {
     private static final Logger LOG = Logger.getLogger(Turns.class);
 
     /** Two vantages must be slow within this time. One slow vantage may just be far away. */
-    private static final Duration TOGETHER = Duration.ofSeconds(5);
+    private static final Duration SLOW_WINDOW = Duration.ofSeconds(5);
 
     /** How long turns are taken after the last sign of an overload. */
-    private static final Duration OVERLOAD_HOLDS = Duration.ofSeconds(30);
+    private static final Duration OVERLOAD_DURATION = Duration.ofSeconds(30);
 
     private final Queue failovers = new Queue(2, Duration.ofSeconds(5));
     private final Queue routine = new Queue(1, Duration.ofSeconds(1));
     private final Map<String, Long> slowAt = new HashMap<>();
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private @Nullable Long overloadedAt;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public Turns(LongSupplier nanos) {
-        this.nanos = nanos;
+    public Turns(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /** Records that a vantage's monitor has responded late, or reported its own overload. */
     public synchronized void recordSlow(String vantage) {
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         slowAt.put(vantage, now);
-        slowAt.values().removeIf(at -> now - at > TOGETHER.toNanos());
+        slowAt.values().removeIf(at -> now - at > SLOW_WINDOW.toNanos());
         if (slowAt.size() >= 2) {
             if (!isOverloaded(now)) {
                 LOG.warnf(
@@ -62,7 +62,7 @@ public final class Turns {
         Queue own = failing ? failovers : routine;
         (failing ? routine : failovers).remove(cluster);
         advance();
-        if (!isOverloaded(nanos.getAsLong())) {
+        if (!isOverloaded(nanoTime.getAsLong())) {
             return true;
         }
         own.add(cluster);
@@ -83,7 +83,7 @@ public final class Turns {
     }
 
     private void advance() {
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         for (Queue queue : List.of(failovers, routine)) {
             if (isOverloaded(now)) {
                 queue.advance(now);
@@ -94,7 +94,7 @@ public final class Turns {
     }
 
     private boolean isOverloaded(long now) {
-        return overloadedAt != null && now - overloadedAt <= OVERLOAD_HOLDS.toNanos();
+        return overloadedAt != null && now - overloadedAt <= OVERLOAD_DURATION.toNanos();
     }
 
     /** A turn ends after a fixed time, because a failover may be blocked indefinitely. */

@@ -87,8 +87,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     private record Doubt(Revoked furthest, Promotion promotion) {}
 
     private Optional<Doubt> doubt(List<Promotion> promotions, List<Revoked> logs) {
-        for (Revoked log : logs) {
-            if (logs.stream().anyMatch(other -> other.position().compareTo(log.position()) > 0)) {
+        for (Revoked revoked : logs) {
+            if (logs.stream().anyMatch(other -> other.position().compareTo(revoked.position()) > 0)) {
                 continue;
             }
             for (Promotion promotion : promotions.reversed()) {
@@ -96,10 +96,10 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                         logs.stream()
                                 .anyMatch(
                                         other ->
-                                                !other.node().equals(log.node())
+                                                !other.node().equals(revoked.node())
                                                         && mayHaveAcknowledged(other, promotion));
-                if (rival && !isOnBranchOf(log, promotion, promotions)) {
-                    return Optional.of(new Doubt(log, promotion));
+                if (rival && !isOnBranchOf(revoked, promotion, promotions)) {
+                    return Optional.of(new Doubt(revoked, promotion));
                 }
             }
         }
@@ -109,9 +109,9 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
     /**
      * Returns whether a voter's WAL may end in commits of this candidate that precede its marker.
      */
-    private boolean mayHaveAcknowledged(Revoked log, Promotion promotion) {
-        WalPosition position = log.position();
-        return promotion.rule().voters().contains(log.node())
+    private boolean mayHaveAcknowledged(Revoked revoked, Promotion promotion) {
+        WalPosition position = revoked.position();
+        return promotion.rule().voters().contains(revoked.node())
                 && position.unmarkedPromotion()
                 && position.history().timeline() > promotion.fork().timeline()
                 && position.marker().epoch().compareTo(topology.epoch()) >= 0
@@ -122,16 +122,16 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
      * Returns whether the voter with the furthest WAL position has every commit that this candidate
      * acknowledged.
      */
-    private boolean isOnBranchOf(Revoked log, Promotion promotion, List<Promotion> promotions) {
-        Marker marker = log.position().marker();
+    private boolean isOnBranchOf(Revoked revoked, Promotion promotion, List<Promotion> promotions) {
+        Marker marker = revoked.position().marker();
         String candidate = promotion.rule().primary();
         if (marker.epoch().compareTo(promotion.epoch()) >= 0
                 || (marker.epoch().compareTo(topology.epoch()) > 0
                         && marker.node().equals(candidate))
-                || wasCompared(log, promotion, promotions)) {
+                || wasCompared(revoked, promotion, promotions)) {
             return true;
         }
-        return log.position().unmarkedPromotion()
+        return revoked.position().unmarkedPromotion()
                 && promotions.stream()
                         .filter(other -> other.epoch().compareTo(marker.epoch()) > 0)
                         .allMatch(other -> other.rule().primary().equals(candidate));
@@ -142,7 +142,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
      * quorum rule that names all nodes is no evidence, because it can include voters that were not
      * revoked.
      */
-    private boolean wasCompared(Revoked log, Promotion promotion, List<Promotion> promotions) {
+    private boolean wasCompared(Revoked revoked, Promotion promotion, List<Promotion> promotions) {
         return promotions.stream()
                 .map(Promotion::rule)
                 .filter(rule -> rule.primary().equals(promotion.rule().primary()))
@@ -151,7 +151,7 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                         rule ->
                                 !AbandonedEpochs.widened(spec, rule, rule.epoch(), _ -> true)
                                         .equals(rule))
-                .anyMatch(rule -> rule.voters().contains(log.node()));
+                .anyMatch(rule -> rule.voters().contains(revoked.node()));
     }
 
     /**
@@ -165,9 +165,9 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                 promotion.fork().timeline() == topology.timeline()
                         && logs.stream()
                                 .anyMatch(
-                                        log ->
-                                                mayHaveAcknowledged(log, promotion)
-                                                        && wasCompared(log, promotion, promotions));
+                                        revoked ->
+                                                mayHaveAcknowledged(revoked, promotion)
+                                                        && wasCompared(revoked, promotion, promotions));
         return descendant
                 && promotions.size() == counting().size()
                 && promotions.stream()

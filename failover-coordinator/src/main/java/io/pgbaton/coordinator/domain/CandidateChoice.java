@@ -40,7 +40,7 @@ public final class CandidateChoice {
      * Chooses the candidate among the revoked standbys, or refuses.
      *
      * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
-     * @param nInForce the number of acknowledgements that the sealed rule requires
+     * @param currentN the number of acknowledgements that the sealed rule requires
      * @param revoked the standbys that were revoked in this epoch, voters or not
      * @param mandate who requested the promotion, and which missing voters the request waives
      * @param branches excludes voters on the branch of an abandoned candidate
@@ -50,7 +50,7 @@ public final class CandidateChoice {
             Epoch epoch,
             String oldPrimary,
             Collection<QuorumRule> rules,
-            int nInForce,
+            int currentN,
             Collection<Revoked> revoked,
             Mandate mandate,
             Branches.Check branches) {
@@ -59,7 +59,7 @@ public final class CandidateChoice {
                 epoch,
                 oldPrimary,
                 rules,
-                nInForce,
+                currentN,
                 revoked,
                 mandate,
                 branches,
@@ -78,7 +78,7 @@ public final class CandidateChoice {
             Epoch epoch,
             String oldPrimary,
             Collection<QuorumRule> rules,
-            int nInForce,
+            int currentN,
             Collection<Revoked> revoked,
             Mandate mandate,
             Branches.Check branches,
@@ -118,12 +118,12 @@ public final class CandidateChoice {
         }
         String wanted = mandate.to();
         if (wanted == null) {
-            return chosen(spec, epoch, nInForce, rules, voters.keySet(), best.get());
+            return chosen(spec, epoch, currentN, rules, voters.keySet(), best.get());
         }
         return legal.stream()
                 .filter(r -> r.node().equals(wanted))
                 .findFirst()
-                .map(r -> chosen(spec, epoch, nInForce, rules, voters.keySet(), r))
+                .map(r -> chosen(spec, epoch, currentN, rules, voters.keySet(), r))
                 .orElseGet(
                         () -> {
                             missing(rules, voters.keySet()).forEach(against::putIfAbsent);
@@ -203,7 +203,7 @@ public final class CandidateChoice {
     private static Outcome chosen(
             ClusterSpec spec,
             Epoch epoch,
-            int nInForce,
+            int currentN,
             Collection<QuorumRule> rules,
             Set<String> revoked,
             Revoked best) {
@@ -219,7 +219,7 @@ public final class CandidateChoice {
                     .forEach(voters::add);
             voters.remove(best.node());
         }
-        int n = acknowledgements(spec, nInForce, alone, voters.size());
+        int n = acknowledgements(spec, currentN, alone, voters.size());
         Fork fork =
                 new Fork(
                         best.position().history().timeline(),
@@ -236,11 +236,11 @@ public final class CandidateChoice {
      *
      * @param alone whether no other revoked standby can follow the new primary
      */
-    static int acknowledgements(ClusterSpec spec, int nInForce, boolean alone, int voters) {
+    static int acknowledgements(ClusterSpec spec, int currentN, boolean alone, int voters) {
         ClusterSpec.Durability durability = spec.durability();
         boolean none = alone || durability.synchronousStandbys() == 0;
         return none && durability.whenShort() == ClusterSpec.WhenShort.DEGRADE
                 ? 0
-                : Math.max(1, Math.min(nInForce, voters));
+                : Math.max(1, Math.min(currentN, voters));
     }
 }

@@ -14,17 +14,17 @@ public final class DisturbanceWait {
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     /** The reason for refusing a request that {@linkplain #wasOvertaken was overtaken}. */
-    public static final String OVERTAKEN = "a failover took place while the request was waiting";
+    public static final String FAILOVER_MEANWHILE = "a failover took place while the request was waiting";
 
-    private final Timers since;
+    private final Timers timers;
     private String request = "";
     private Epoch epoch = Epoch.NONE;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public DisturbanceWait(LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    public DisturbanceWait(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /** Records that a request cannot begin now, and returns whether it should be checked again. */
@@ -33,7 +33,7 @@ public final class DisturbanceWait {
             request = id;
             epoch = current;
         }
-        return since.track(this, id).compareTo(LIMIT) < 0;
+        return timers.track(this, id).compareTo(LIMIT) < 0;
     }
 
     /** Returns whether the request began to wait in an earlier epoch, for which it was meant. */

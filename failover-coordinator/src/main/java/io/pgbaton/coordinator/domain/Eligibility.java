@@ -197,7 +197,7 @@ public final class Eligibility {
                                 backlog ->
                                         backlog.advancesForLongerThan(FailoverDelay.SHORT_REPLAY))
                         .isPresent();
-        return require(bytes <= Lag.MOST && !slow, Objection.REPLAY_LAGGING, bytes);
+        return require(bytes <= Lag.MAX_BYTES && !slow, Objection.REPLAY_LAGGING, bytes);
     }
 
     /**
@@ -206,7 +206,7 @@ public final class Eligibility {
     public Eligibility requireLowLag(Evidence evidence, String primary) {
         Optional<Long> behind = evidence.lag(primary, node);
         return require(behind.isPresent(), Objection.NO_WALSENDER)
-                .require(behind.orElse(0L) <= Lag.MOST, Objection.LAGGING, behind.orElse(0L));
+                .require(behind.orElse(0L) <= Lag.MAX_BYTES, Objection.LAGGING, behind.orElse(0L));
     }
 
     /** Requires that the readiness checks found nothing that bars the node from promotion. */

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public record FailoverDelay(Veto veto, String text, Map<String, String> nodes) {
 
     /** How long the voters' streams survive a stall, as set in {@code primary_conninfo}. */
-    static final Duration LONGEST_STALL = Duration.ofMinutes(1);
+    static final Duration MAX_STALL = Duration.ofMinutes(1);
 
     /** A shorter replay is left to the drain of a recovery. */
     public static final Duration SHORT_REPLAY = Duration.ofSeconds(1);
@@ -109,7 +109,7 @@ public record FailoverDelay(Veto veto, String text, Map<String, String> nodes) {
      */
     public static Optional<FailoverDelay> forReplay(
             Topology topology, Verdict verdict, Evidence evidence, Duration failingFor) {
-        if (verdict instanceof Verdict.Dead || failingFor.compareTo(LONGEST_STALL) >= 0) {
+        if (verdict instanceof Verdict.Dead || failingFor.compareTo(MAX_STALL) >= 0) {
             return Optional.empty();
         }
         return ReplayWait.of(topology.rules(), evidence)

@@ -46,20 +46,20 @@ public record ForcePreflight(
         Map<String, LastAnswer> last) {
 
     /** Runs the checks for this request, and returns the report. */
-    public FailoverReport report(ForcedFailoverRequest order) {
+    public FailoverReport report(ForcedFailoverRequest request) {
         SortedMap<String, NodeState> standbys = standbys();
         List<String> missing = missingVoters(standbys.keySet());
         Candidates candidates = candidates(standbys, missing.isEmpty());
-        @Nullable String to = candidates.best(order.to());
+        @Nullable String to = candidates.best(request.to());
         List<Check> checks = new ArrayList<>();
         checks.add(primary());
         checks.add(checkHold());
         checks.add(journal());
-        checks.add(candidate(candidates, order.to(), to));
+        checks.add(candidate(candidates, request.to(), to));
         checks.add(voters(missing));
-        checks.addAll(downChecks(order));
-        if (!order.dryRun()) {
-            checks.add(accepted(missing, order));
+        checks.addAll(downChecks(request));
+        if (!request.dryRun()) {
+            checks.add(accepted(missing, request));
         }
         Losses losses = new Losses(spec, evidence, last);
         return new FailoverReport(
@@ -188,15 +188,15 @@ public record ForcePreflight(
      * Returns the checks of the report that verify that the nodes which could still accept writes
      * are down.
      */
-    public List<Check> downChecks(ForcedFailoverRequest order) {
+    public List<Check> downChecks(ForcedFailoverRequest request) {
         boolean votersMissing = !missingVoters(standbys().keySet()).isEmpty();
         return possiblePrimaries().stream()
                 .filter(node -> votersMissing || !node.equals(topology.primary()))
-                .map(node -> down(node, order))
+                .map(node -> down(node, request))
                 .toList();
     }
 
-    private Check down(String node, ForcedFailoverRequest order) {
+    private Check down(String node, ForcedFailoverRequest request) {
         SignsOfLife signs = new SignsOfLife(spec, topology, evidence);
         String name = "down " + node;
         if (evidence.state(node).filter(NodeState::inRecovery).isPresent()) {
@@ -215,22 +215,22 @@ public record ForcePreflight(
         }
         return new Check(
                 name,
-                order.fenced(),
-                order.fenced()
+                request.fenced(),
+                request.fenced()
                         ? "does not respond, and is powered off or isolated according to "
-                                + order.author()
+                                + request.author()
                         : "does not respond, but may still be running; make sure that it is powered off or"
                                 + " isolated from clients and standbys, then add --fenced");
     }
 
-    private static Check accepted(List<String> missing, ForcedFailoverRequest order) {
+    private static Check accepted(List<String> missing, ForcedFailoverRequest request) {
         List<String> more = new ArrayList<>(missing);
-        more.removeAll(order.without());
+        more.removeAll(request.without());
         return new Check(
                 "accepted",
                 more.isEmpty(),
                 more.isEmpty()
-                        ? "by " + order.author()
+                        ? "by " + request.author()
                         : String.join(", ", more)
                                 + " became unreachable after the report was shown");
     }

@@ -48,16 +48,16 @@ public record HeldStandbyWal(WalPosition replayed, @Nullable Lsn received, int c
      * @param strict whether such a position counts as unproven, as it does for a standby that may
      *     become a voter
      */
-    public Replayed replayedOn(WalHistory line, boolean strict) {
+    public Replayed replayedOn(WalHistory history, boolean strict) {
         Marker marker = replayed.marker();
         boolean unmarked = marker.equals(Marker.NONE);
-        if ((!unmarked && !line.markers().contains(marker))
-                || !line.history().includesPosition(timeline(), replayed.end())
-                || fork(line).filter(fork -> !fork.atLeast(replayed.end())).isPresent()) {
+        if ((!unmarked && !history.markers().contains(marker))
+                || !history.history().includesPosition(timeline(), replayed.end())
+                || fork(history).filter(fork -> !fork.atLeast(replayed.end())).isPresent()) {
             return Replayed.DIVERGED;
         }
-        boolean knownTimeline = !replayed.unmarkedPromotion() || (unmarked && beforeAdoption(line));
-        return (strict ? line.containsPrefix(replayed) : knownTimeline)
+        boolean knownTimeline = !replayed.unmarkedPromotion() || (unmarked && beforeAdoption(history));
+        return (strict ? history.containsPrefix(replayed) : knownTimeline)
                 ? Replayed.ON_LINE
                 : Replayed.UNPROVEN;
     }
@@ -66,8 +66,8 @@ public record HeldStandbyWal(WalPosition replayed, @Nullable Lsn received, int c
      * Compares the end of the WAL that is not yet replayed with the fork. That WAL is on the same
      * timeline as the replayed WAL.
      */
-    public End endOn(WalHistory line) {
-        Lsn fork = fork(line).orElse(null);
+    public End endOn(WalHistory history) {
+        Lsn fork = fork(history).orElse(null);
         if (fork == null) {
             return End.NO_FORK;
         }
@@ -81,17 +81,17 @@ public record HeldStandbyWal(WalPosition replayed, @Nullable Lsn received, int c
      * Returns whether the standby's last timeline switch precedes the cluster's first marker. Such
      * a promotion has no marker of its own.
      */
-    private boolean beforeAdoption(WalHistory line) {
+    private boolean beforeAdoption(WalHistory history) {
         TimelineHistory.Switch last = replayed.history().switches().getLast();
-        return line.history().switches().contains(last)
-                && !line.markers().isEmpty()
-                && line.markers().getFirst().lsn().atLeast(last.at());
+        return history.history().switches().contains(last)
+                && !history.markers().isEmpty()
+                && history.markers().getFirst().lsn().atLeast(last.at());
     }
 
-    private Optional<Lsn> fork(WalHistory line) {
-        return line.history()
+    private Optional<Lsn> fork(WalHistory history) {
+        return history.history()
                 .switchPoint(timeline())
-                .map(at -> at.atLeast(line.end()) ? line.end() : at);
+                .map(at -> at.atLeast(history.end()) ? history.end() : at);
     }
 
     private int timeline() {

@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
 public record Lineage(WalHistory shared, @Nullable WalHistory own) {
 
     /** Returns a lineage that consists of a single line. */
-    public static Lineage of(WalHistory line) {
-        return new Lineage(line, null);
+    public static Lineage of(WalHistory history) {
+        return new Lineage(history, null);
     }
 
     /** Returns whether a node's WAL is a prefix of the primary's WAL history. */
-    public boolean contains(WalPosition log) {
-        return line(log).containsPrefix(log);
+    public boolean contains(WalPosition position) {
+        return line(position).containsPrefix(position);
     }
 
     /** Returns whether the primary's WAL history is known up to the end of a node's WAL. */
-    public boolean covers(WalPosition log) {
-        return line(log).isKnownUpTo(log);
+    public boolean covers(WalPosition position) {
+        return line(position).isKnownUpTo(position);
     }
 
     /** Returns the part of the primary's WAL history that a node's WAL is compared with. */
-    public WalHistory line(WalPosition log) {
-        return own != null && log.history().timeline() == own.history().timeline() ? own : shared;
+    public WalHistory line(WalPosition position) {
+        return own != null && position.history().timeline() == own.history().timeline() ? own : shared;
     }
 
     @Override

@@ -32,8 +32,8 @@ public record Mandate(boolean requestedByOperator, @Nullable String to, Set<Stri
     }
 
     /** Returns the mandate of a forced failover. */
-    public static Mandate of(ForcedFailoverRequest order) {
-        return new Mandate(true, order.to(), Set.copyOf(order.without()));
+    public static Mandate of(ForcedFailoverRequest request) {
+        return new Mandate(true, request.to(), Set.copyOf(request.without()));
     }
 
     /** Returns whether the revoked voters alone must satisfy I3, because no voter is waived. */

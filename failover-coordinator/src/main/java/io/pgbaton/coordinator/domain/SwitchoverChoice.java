@@ -26,7 +26,7 @@ public final class SwitchoverChoice {
      * @param wanted the requested node
      * @param flushed the old primary's flush position after its writes were stopped
      * @param rules every quorum rule that must be satisfied ({@link Quorum#rules})
-     * @param nInForce the number of acknowledgements that the sealed rule requires
+     * @param currentN the number of acknowledgements that the sealed rule requires
      */
     public static CandidateChoice.Outcome choose(
             ClusterSpec spec,
@@ -34,7 +34,7 @@ public final class SwitchoverChoice {
             String wanted,
             Lsn flushed,
             Collection<QuorumRule> rules,
-            int nInForce,
+            int currentN,
             Collection<Revoked> revoked) {
         CandidateChoice.Outcome outcome =
                 CandidateChoice.choose(
@@ -42,7 +42,7 @@ public final class SwitchoverChoice {
                         epoch,
                         "",
                         rules,
-                        nInForce,
+                        currentN,
                         revoked,
                         new Mandate(true, wanted, Set.of()),
                         Branches.Check.NONE,

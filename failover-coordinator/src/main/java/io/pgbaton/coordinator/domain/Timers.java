@@ -15,17 +15,17 @@ public final class Timers {
     /** An interval that keeps a task from being due until {@link #postpone} sets another one. */
     public static final Duration FOREVER = Duration.ofDays(36_500);
 
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<Object, Spell> spells = new ConcurrentHashMap<>();
     private final Map<Object, Long> notBefore = new ConcurrentHashMap<>();
 
     private record Spell(Object state, long began) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public Timers(LongSupplier nanos) {
-        this.nanos = nanos;
+    public Timers(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -41,7 +41,7 @@ public final class Timers {
             spells.remove(subject);
             return Duration.ZERO;
         }
-        long now = nanos.getAsLong();
+        long now = nanoTime.getAsLong();
         Spell spell =
                 spells.compute(
                         subject,
@@ -60,13 +60,13 @@ public final class Timers {
         Spell spell = spells.get(subject);
         return spell == null || !spell.state().equals(state)
                 ? Duration.ZERO
-                : Duration.ofNanos(nanos.getAsLong() - spell.began());
+                : Duration.ofNanos(nanoTime.getAsLong() - spell.began());
     }
 
     /** Returns whether a task is due. */
     public boolean isDue(Object work) {
         Long next = notBefore.get(work);
-        return next == null || nanos.getAsLong() - next >= 0;
+        return next == null || nanoTime.getAsLong() - next >= 0;
     }
 
     /**
@@ -82,6 +82,6 @@ public final class Timers {
 
     /** Makes a task due after the given time, replacing its previous schedule. */
     public void postpone(Object work, Duration time) {
-        notBefore.put(work, nanos.getAsLong() + time.toNanos());
+        notBefore.put(work, nanoTime.getAsLong() + time.toNanos());
     }
 }

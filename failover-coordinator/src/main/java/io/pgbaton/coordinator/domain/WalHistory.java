@@ -35,9 +35,9 @@ public record WalHistory(List<Marker> markers, TimelineHistory history, Lsn end)
      * that was killed in mid-promotion and continued writing [T10]. Nothing in the WAL
      * distinguishes these cases, so the node is rebuilt.
      */
-    public boolean containsPrefix(WalPosition log) {
-        return new WalPosition(markerAt(log.end()), log.history(), log.end()).equals(log)
-                && log.isPrefixOf(new WalPosition(log.marker(), history, end), end);
+    public boolean containsPrefix(WalPosition position) {
+        return new WalPosition(markerAt(position.end()), position.history(), position.end()).equals(position)
+                && position.isPrefixOf(new WalPosition(position.marker(), history, end), end);
     }
 
     /**
@@ -45,8 +45,8 @@ public record WalHistory(List<Marker> markers, TimelineHistory history, Lsn end)
      * {@link #containsPrefix} is final. The primary keeps writing, so a standby may have received
      * WAL past the end that was read.
      */
-    public boolean isKnownUpTo(WalPosition log) {
-        return log.history().timeline() != history.timeline() || end.atLeast(log.end());
+    public boolean isKnownUpTo(WalPosition position) {
+        return position.history().timeline() != history.timeline() || end.atLeast(position.end());
     }
 
     /** Returns the newest marker before the given WAL position. */

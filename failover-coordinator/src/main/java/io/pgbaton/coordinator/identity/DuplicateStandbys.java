@@ -26,14 +26,14 @@ public final class DuplicateStandbys {
     private static final Duration ALERT_AFTER = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public DuplicateStandbys(RecoveryContext context, LongSupplier nanos) {
+    public DuplicateStandbys(RecoveryContext context, LongSupplier nanoTime) {
         this.context = context;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /** Checks the WAL senders of a primary that is serving. */
@@ -47,7 +47,7 @@ public final class DuplicateStandbys {
             boolean duplicated =
                     topology.voters().contains(name) && duplicated(name, primary, evidence);
             Alert alert = Alert.ofNode(context, name, AlertKind.DUPLICATE_STANDBY);
-            if (since.track(name, duplicated ? AlertKind.DUPLICATE_STANDBY : null)
+            if (timers.track(name, duplicated ? AlertKind.DUPLICATE_STANDBY : null)
                             .compareTo(ALERT_AFTER)
                     >= 0) {
                 alert.raise(

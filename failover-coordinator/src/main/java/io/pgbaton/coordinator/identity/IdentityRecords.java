@@ -34,15 +34,15 @@ final class IdentityRecords {
 
     private final Store store;
     private final String cluster;
-    private final LeaderGuard fence;
+    private final LeaderGuard leaderGuard;
     private final Clock clock;
     private final Key<Identities> key;
     private final ReentrantLock oneWriter = new ReentrantLock();
 
-    IdentityRecords(Store store, String cluster, LeaderGuard fence, Clock clock) {
+    IdentityRecords(Store store, String cluster, LeaderGuard leaderGuard, Clock clock) {
         this.store = store;
         this.cluster = cluster;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
         this.clock = clock;
         this.key = Key.identities(cluster);
     }
@@ -54,31 +54,31 @@ final class IdentityRecords {
      */
     void reconcile() {
         write(
-                keys -> {
-                    ClusterSpec spec = keys.declaredFile().readIfParsable().orElse(null);
-                    if (spec == null || keys.get(Key.topology(cluster)).isEmpty()) {
+                snapshot -> {
+                    ClusterSpec spec = snapshot.declaredFile().readIfParsable().orElse(null);
+                    if (spec == null || snapshot.get(Key.topology(cluster)).isEmpty()) {
                         return List.of();
                     }
-                    KnownServers known = keys.servers(spec);
-                    if (known == null || restoredSinceLastWrite(keys)) {
+                    KnownServers known = snapshot.servers(spec);
+                    if (known == null || restoredSinceLastWrite(snapshot)) {
                         return List.of(
                                 Change.put(
                                         key,
-                                        keys.get(key),
+                                        snapshot.get(key),
                                         KnownServers.atDeclaredAddresses(spec, clock.instant())));
                     }
-                    return withoutRemovedNodes(keys, known);
+                    return withoutRemovedNodes(snapshot, known);
                 });
     }
 
-    private boolean restoredSinceLastWrite(ClusterSnapshot keys) {
-        long written = keys.get(key).map(Versioned::modRevision).orElse(0L);
-        return keys.get(Key.putBack(cluster))
+    private boolean restoredSinceLastWrite(ClusterSnapshot snapshot) {
+        long written = snapshot.get(key).map(Versioned::modRevision).orElse(0L);
+        return snapshot.get(Key.putBack(cluster))
                 .filter(mark -> mark.modRevision() > written)
                 .isPresent();
     }
 
-    private List<Change<?>> withoutRemovedNodes(ClusterSnapshot keys, KnownServers known) {
+    private List<Change<?>> withoutRemovedNodes(ClusterSnapshot snapshot, KnownServers known) {
         Identities kept =
                 known.identities()
                         .restrictedTo(
@@ -87,12 +87,12 @@ final class IdentityRecords {
                                         .toList());
         List<Change<?>> changes = new ArrayList<>();
         if (!kept.equals(known.identities())) {
-            changes.add(Change.put(key, keys.get(key), kept));
+            changes.add(Change.put(key, snapshot.get(key), kept));
         }
         for (String node : known.identities().nodes().keySet()) {
             Key<StartToken> token = Key.startToken(cluster, node);
             if (!kept.nodes().containsKey(node)) {
-                keys.get(token).ifPresent(stored -> changes.add(Change.delete(token, stored)));
+                snapshot.get(token).ifPresent(stored -> changes.add(Change.delete(token, stored)));
             }
         }
         return changes;
@@ -107,18 +107,18 @@ final class IdentityRecords {
      * Records which server was identified as a node, unless the node's entry has changed since the
      * identification began.
      *
-     * @param basis the recorded identities on which the identification was based
+     * @param knownServers the recorded identities on which the identification was based
      */
-    void record(KnownServers basis, ClusterSpec.Node node, IdentityResult.Identified result) {
+    void record(KnownServers knownServers, ClusterSpec.Node node, IdentityResult.Identified result) {
         boolean written =
                 write(
-                        keys -> {
-                            Identities stored = keys.value(key);
+                        snapshot -> {
+                            Identities stored = snapshot.value(key);
                             if (stored == null
-                                    || restoredSinceLastWrite(keys)
+                                    || restoredSinceLastWrite(snapshot)
                                     || !Objects.equals(
                                             stored.nodes().get(node.name()),
-                                            basis.identities().nodes().get(node.name()))) {
+                                            knownServers.identities().nodes().get(node.name()))) {
                                 return List.of();
                             }
                             ServerFacts facts = result.facts();
@@ -132,10 +132,10 @@ final class IdentityRecords {
                                                     result.proof().text(),
                                                     clock.instant()));
                             if (next.system() == null
-                                    && node.name().equals(basis.topology().primary())) {
+                                    && node.name().equals(knownServers.topology().primary())) {
                                 next = new Identities(facts.system(), next.nodes(), next.routes());
                             }
-                            return List.of(Change.put(key, keys.get(key), next));
+                            return List.of(Change.put(key, snapshot.get(key), next));
                         });
         if (written) {
             LOG.infof(
@@ -146,24 +146,24 @@ final class IdentityRecords {
 
     /**
      * Records a server that answers at the primary's address but is not the primary, unless the
-     * node's entry has changed since {@code basis} was read.
+     * node's entry has changed since {@code knownServers} was read.
      */
-    void reject(KnownServers basis, String node, ServerInstance server) {
-        NodeIdentity known = basis.identities().nodes().get(node);
+    void reject(KnownServers knownServers, String node, ServerInstance server) {
+        NodeIdentity known = knownServers.identities().nodes().get(node);
         if (known == null || known.rejects(server)) {
             return;
         }
         write(
-                keys -> {
-                    Identities stored = keys.value(key);
+                snapshot -> {
+                    Identities stored = snapshot.value(key);
                     return stored == null
-                                    || restoredSinceLastWrite(keys)
+                                    || restoredSinceLastWrite(snapshot)
                                     || !known.equals(stored.nodes().get(node))
                             ? List.of()
                             : List.of(
                                     Change.put(
                                             key,
-                                            keys.get(key),
+                                            snapshot.get(key),
                                             stored.with(node, known.withRejected(server))));
                 });
     }
@@ -176,21 +176,21 @@ final class IdentityRecords {
      * @return whether the route was recorded
      */
     boolean recordRoute(
-            KnownServers basis, String source, String target, @Nullable String address) {
+            KnownServers knownServers, String source, String target, @Nullable String address) {
         boolean written =
                 write(
-                        keys -> {
-                            Identities stored = keys.value(key);
+                        snapshot -> {
+                            Identities stored = snapshot.value(key);
                             return stored == null
-                                            || restoredSinceLastWrite(keys)
+                                            || restoredSinceLastWrite(snapshot)
                                             || !Objects.equals(
                                                     stored.nodes().get(target),
-                                                    basis.identities().nodes().get(target))
+                                                    knownServers.identities().nodes().get(target))
                                     ? List.of()
                                     : List.of(
                                             Change.put(
                                                     key,
-                                                    keys.get(key),
+                                                    snapshot.get(key),
                                                     stored.withRoute(source, target, address)));
                         });
         if (written) {
@@ -205,7 +205,7 @@ final class IdentityRecords {
         oneWriter.lock();
         try {
             List<Change<?>> changes = plan.apply(ClusterSnapshot.read(store, cluster));
-            return !changes.isEmpty() && store.commit(fence, changes).isPresent();
+            return !changes.isEmpty() && store.commit(leaderGuard, changes).isPresent();
         } finally {
             oneWriter.unlock();
         }

@@ -46,9 +46,9 @@ public final class IdentityWatch implements AutoCloseable {
      * The interval of routine checks. They detect an address that now reaches another server while
      * all open sessions still work. A host name that resolves differently is checked at once.
      */
-    private static final Duration ROUTINE = Duration.ofMinutes(1);
+    private static final Duration ROUTINE_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration WHILE_DOWN = Duration.ofSeconds(10);
+    private static final Duration INTERVAL_WHILE_DOWN = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
     private static final Duration MINIMUM_GAP = Duration.ofMillis(100);
@@ -63,8 +63,8 @@ public final class IdentityWatch implements AutoCloseable {
 
     private final DeciderContext decider;
     private final IdentityRecords records;
-    private final Timers since;
-    private final BackgroundTasks chores = new BackgroundTasks();
+    private final Timers timers;
+    private final BackgroundTasks tasks = new BackgroundTasks();
 
     /**
      * The addresses and the recorded identity that the latest check of each node used. A node
@@ -79,13 +79,13 @@ public final class IdentityWatch implements AutoCloseable {
      * Creates the watch for one term of a decider.
      *
      * @param decider the decider's context, whose dialer must connect without identifying servers
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public IdentityWatch(DeciderContext decider, LeaderGuard fence, LongSupplier nanos) {
+    public IdentityWatch(DeciderContext decider, LeaderGuard leaderGuard, LongSupplier nanoTime) {
         this.decider = decider;
         this.records =
-                new IdentityRecords(decider.store(), decider.cluster(), fence, decider.clock());
-        this.since = new Timers(nanos);
+                new IdentityRecords(decider.store(), decider.cluster(), leaderGuard, decider.clock());
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -100,13 +100,13 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     /** Returns a watch that records the routes between the identified servers. */
-    public RouteWatch routes(long token, LongSupplier nanos) {
+    public RouteWatch routes(long token, LongSupplier nanoTime) {
         return new RouteWatch(
                 records,
                 LoginLimit.shared().limiting(dialer()),
                 decider.routineLogins(),
                 token,
-                nanos);
+                nanoTime);
     }
 
     /** Starts the identity checks that are due, without waiting for them. */
@@ -118,14 +118,14 @@ public final class IdentityWatch implements AutoCloseable {
         if (known == null
                 || known.identities().nodes().keySet().stream()
                         .anyMatch(node -> known.declared().node(node).isEmpty())) {
-            chores.runInBackground(RECONCILE, RETRY, records::reconcile);
+            tasks.runInBackground(RECONCILE, RETRY, records::reconcile);
         }
         if (known == null) {
             return;
         }
         for (ClusterSpec.Node node : known.declared().allNodes()) {
-            if (!basis(known, node).equals(checked.get(node.name())) || since.isDue(node.name())) {
-                chores.runInBackground(
+            if (!basis(known, node).equals(checked.get(node.name())) || timers.isDue(node.name())) {
+                tasks.runInBackground(
                         node.name(),
                         MINIMUM_GAP,
                         () -> check(known, node, view.recovering(), context));
@@ -150,7 +150,7 @@ public final class IdentityWatch implements AutoCloseable {
             RecoveryContext context) {
         String name = node.name();
         checked.put(name, basis(known, node));
-        since.postpone(name, RETRY);
+        timers.postpone(name, RETRY);
         IdentityResult result =
                 new Identification(
                                 (address, login, timeout) ->
@@ -174,7 +174,7 @@ public final class IdentityWatch implements AutoCloseable {
                     records.reconcile();
                     records.record(known, node, identified);
                 } else {
-                    since.postpone(name, ROUTINE);
+                    timers.postpone(name, ROUTINE_INTERVAL);
                 }
                 resolve(alert);
             }
@@ -197,7 +197,7 @@ public final class IdentityWatch implements AutoCloseable {
                                             name));
             case IdentityResult.Unreachable _ -> {
                 // Other alerts report a node that is down.
-                since.postpone(name, WHILE_DOWN);
+                timers.postpone(name, INTERVAL_WHILE_DOWN);
                 resolve(alert);
             }
         }
@@ -234,19 +234,19 @@ public final class IdentityWatch implements AutoCloseable {
     }
 
     private void raise(Alert alert, Severity severity, String text) {
-        if (since.track(alert.subject(), AlertKind.UNIDENTIFIED_SERVER).compareTo(ALERT_AFTER) >= 0
-                && chores.shouldContinue()) {
+        if (timers.track(alert.subject(), AlertKind.UNIDENTIFIED_SERVER).compareTo(ALERT_AFTER) >= 0
+                && tasks.shouldContinue()) {
             alert.raise(severity, text);
         }
     }
 
     private void resolve(Alert alert) {
-        since.track(alert.subject(), null);
+        timers.track(alert.subject(), null);
         alert.clear();
     }
 
     @Override
     public void close() {
-        chores.close();
+        tasks.close();
     }
 }

@@ -26,7 +26,7 @@ record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String tar
     private static final String LIMIT = "set statement_timeout = '2s'";
 
     private static final String QUERY_CANCELED = "57014";
-    private static final Pattern ANSWER = Pattern.compile("([0-9]{1,18}) ([0-9A-Fa-f:.]*)");
+    private static final Pattern RESULT_FORMAT = Pattern.compile("([0-9]{1,18}) ([0-9A-Fa-f:.]*)");
 
     @Override
     public RouteChoice.@Nullable Answer locate(@Nullable String address) throws NodeException {
@@ -48,7 +48,7 @@ record RouteProbe(NodeDialer dialer, ClusterSpec spec, String source, String tar
                                 Sql.literal(conninfo));
         try {
             Matcher answer =
-                    ANSWER.matcher(
+                    RESULT_FORMAT.matcher(
                             Objects.requireNonNullElse(session.query(sql, TIMEOUT).single(), ""));
             return answer.matches()
                     ? new RouteChoice.Answer(Long.parseLong(answer.group(1)), answer.group(2))

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RouteWatch implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(RouteWatch.class);
-    private static final Duration ROUTINE = Duration.ofSeconds(30);
+    private static final Duration ROUTINE_INTERVAL = Duration.ofSeconds(30);
 
     /** The interval between tests of an unchanged route, each of which logs in to both nodes. */
     private static final Duration RETEST = Duration.ofMinutes(15);
@@ -46,8 +46,8 @@ public final class RouteWatch implements AutoCloseable {
     private final NodeDialer dialer;
     private final RoutineLogins routineLogins;
     private final long token;
-    private final Timers since;
-    private final BackgroundTasks chores = new BackgroundTasks();
+    private final Timers timers;
+    private final BackgroundTasks tasks = new BackgroundTasks();
     private final ConninfoUpdate update = new ConninfoUpdate();
     private final Map<Pair, Basis> attempted = new ConcurrentHashMap<>();
     private final Map<Pair, Basis> confirmed = new ConcurrentHashMap<>();
@@ -71,19 +71,19 @@ public final class RouteWatch implements AutoCloseable {
      *
      * @param dialer a dialer that connects only to identified servers
      * @param token the decider's token
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     RouteWatch(
             IdentityRecords records,
             NodeDialer dialer,
             RoutineLogins routineLogins,
             long token,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.routineLogins = routineLogins;
         this.records = records;
         this.dialer = dialer;
         this.token = token;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /** Starts the route tests that are due, without waiting for them. */
@@ -101,9 +101,9 @@ public final class RouteWatch implements AutoCloseable {
                 Pair pair = new Pair(source.name(), target.name());
                 Basis basis = basis(known, pair, target.host());
                 if (basis != null
-                        && (!basis.equals(attempted.get(pair)) || since.isDue(pair))
+                        && (!basis.equals(attempted.get(pair)) || timers.isDue(pair))
                         && !mayWait(known, pair, basis)) {
-                    chores.runInBackground(
+                    tasks.runInBackground(
                             "route " + pair,
                             MINIMUM_GAP,
                             () -> check(view, known, pair, basis, context));
@@ -136,8 +136,8 @@ public final class RouteWatch implements AutoCloseable {
         if (!basis.equals(attempted.put(pair, basis))) {
             retries.remove(pair);
         }
-        since.postpone(
-                pair, retries.computeIfAbsent(pair, _ -> new Backoff(FIRST_RETRY, ROUTINE)).next());
+        timers.postpone(
+                pair, retries.computeIfAbsent(pair, _ -> new Backoff(FIRST_RETRY, ROUTINE_INTERVAL)).next());
         try {
             String current = known.identities().address(pair.source(), pair.target());
             String route = route(pair, basis, current, context.spec());
@@ -148,7 +148,7 @@ public final class RouteWatch implements AutoCloseable {
                     && apply(view, known.topology(), pair, basis, route, context)
                     && route != null) {
                 retries.remove(pair);
-                since.postpone(pair, ROUTINE);
+                timers.postpone(pair, ROUTINE_INTERVAL);
             }
         } catch (NodeException e) {
             if (e.kind() == NodeException.Kind.SQL) {
@@ -175,7 +175,7 @@ public final class RouteWatch implements AutoCloseable {
         Applied wanted = new Applied(basis, topology.epoch(), route);
         String timer = "hostaddr " + pair;
         if (!pair.target().equals(topology.primary())
-                || (wanted.equals(applied.get(pair)) && !since.isDue(timer))) {
+                || (wanted.equals(applied.get(pair)) && !timers.isDue(timer))) {
             return true;
         }
         applied.remove(pair);
@@ -187,7 +187,7 @@ public final class RouteWatch implements AutoCloseable {
                         route);
         if (done) {
             applied.put(pair, wanted);
-            since.postpone(timer, RETEST);
+            timers.postpone(timer, RETEST);
         }
         return done;
     }
@@ -200,11 +200,11 @@ public final class RouteWatch implements AutoCloseable {
                         basis.target(), new RouteProbe(dialer, spec, pair.source(), pair.target()));
         if (current != null && basis.equals(confirmed.get(pair))) {
             Test test = new Test(pair, current);
-            if (!since.isDue(test)) {
+            if (!timers.isDue(test)) {
                 return current;
             }
             if (choice.reaches(current)) {
-                since.postpone(test, RETEST);
+                timers.postpone(test, RETEST);
                 return current;
             }
         }
@@ -226,6 +226,6 @@ public final class RouteWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        chores.close();
+        tasks.close();
     }
 }

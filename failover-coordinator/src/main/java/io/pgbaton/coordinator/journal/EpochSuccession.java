@@ -54,13 +54,13 @@ public final class EpochSuccession {
      * Begins a new epoch for a forced failover, and marks the request as running in the same
      * transaction.
      */
-    public Journal begin(ForcedFailoverRequest order, FailoverReport found, Instant now) {
+    public Journal begin(ForcedFailoverRequest request, FailoverReport found, Instant now) {
         Journal journal =
                 ordered(
-                        plan(Journal.Kind.FAILOVER, found.from(), order.describe(), now),
-                        order,
+                        plan(Journal.Kind.FAILOVER, found.from(), request.describe(), now),
+                        request,
                         now);
-        return commitBegin(journal, List.of(running(order, journal, found)));
+        return commitBegin(journal, List.of(running(request, journal, found)));
     }
 
     /**
@@ -74,14 +74,14 @@ public final class EpochSuccession {
 
     /** Continues an open epoch that has no candidate yet as a forced failover. */
     public Journal continueAsForced(
-            Journal open, ForcedFailoverRequest order, FailoverReport found, Instant now) {
-        Journal ordered = ordered(open.takenOverBy(keys.token()), order, now);
-        keys.commit(journalChange(ordered), running(order, ordered, found));
+            Journal open, ForcedFailoverRequest request, FailoverReport found, Instant now) {
+        Journal ordered = ordered(open.takenOverBy(keys.token()), request, now);
+        keys.commit(journalChange(ordered), running(request, ordered, found));
         return ordered;
     }
 
-    private static Journal ordered(Journal journal, ForcedFailoverRequest order, Instant now) {
-        return journal.withStep(new Journal.Step(Journal.FORCED_STEP, now, 0, order.describe()));
+    private static Journal ordered(Journal journal, ForcedFailoverRequest request, Instant now) {
+        return journal.withStep(new Journal.Step(Journal.FORCED_STEP, now, 0, request.describe()));
     }
 
     /**
@@ -101,12 +101,12 @@ public final class EpochSuccession {
      */
     public Journal abandonAndBegin(
             Journal given,
-            ForcedFailoverRequest order,
+            ForcedFailoverRequest request,
             FailoverReport found,
             Instant now,
             Collection<String> toReclone) {
-        Journal next = ordered(next(given, order.describe(), now), order, now);
-        return abandonAndBegin(given, next, toReclone, List.of(running(order, next, found)));
+        Journal next = ordered(next(given, request.describe(), now), request, now);
+        return abandonAndBegin(given, next, toReclone, List.of(running(request, next, found)));
     }
 
     /**
@@ -161,8 +161,8 @@ public final class EpochSuccession {
     }
 
     private Change<ForcedFailoverRequest> running(
-            ForcedFailoverRequest order, Journal journal, FailoverReport found) {
-        return keys.change(Key.failover(cluster), order.running(journal.epoch(), found));
+            ForcedFailoverRequest request, Journal journal, FailoverReport found) {
+        return keys.change(Key.failover(cluster), request.running(journal.epoch(), found));
     }
 
     private Change<Journal> journalChange(Journal journal) {

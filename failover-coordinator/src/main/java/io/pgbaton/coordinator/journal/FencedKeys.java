@@ -35,15 +35,15 @@ final class FencedKeys {
 
     private final Store store;
     private final String prefix;
-    private final LeaderGuard fence;
+    private final LeaderGuard leaderGuard;
     private final StepGuard guard;
     private final Map<String, Store.RawEntry> entries = new HashMap<>();
     private final Map<String, Versioned<?>> parsed = new HashMap<>();
 
-    FencedKeys(Store store, String prefix, LeaderGuard fence, StepGuard guard) {
+    FencedKeys(Store store, String prefix, LeaderGuard leaderGuard, StepGuard guard) {
         this.store = store;
         this.prefix = prefix;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
         this.guard = guard;
     }
 
@@ -52,7 +52,7 @@ final class FencedKeys {
      * thread.
      */
     FencedKeys emptyCopy() {
-        return new FencedKeys(store, prefix, fence, guard);
+        return new FencedKeys(store, prefix, leaderGuard, guard);
     }
 
     /**
@@ -66,7 +66,7 @@ final class FencedKeys {
 
     /** Returns the fencing token, which is the create revision of the decider's key. */
     long token() {
-        return fence.token();
+        return leaderGuard.token();
     }
 
     boolean has(Key<?> key) {
@@ -144,7 +144,7 @@ final class FencedKeys {
             guard.check(Duration.ZERO);
             OptionalLong revision;
             try {
-                revision = store.commit(fence, List.of(changes));
+                revision = store.commit(leaderGuard, List.of(changes));
             } catch (StoreUnavailable e) {
                 if (reloadAndCheckApplied(changes)) {
                     return;

@@ -41,8 +41,8 @@ public final class JournalStore {
     private final Notices notices;
     private final SiteStore site;
 
-    public JournalStore(Store store, String cluster, LeaderGuard fence, StepGuard guard) {
-        this(cluster, new FencedKeys(store, Key.clusterPrefix(cluster), fence, guard));
+    public JournalStore(Store store, String cluster, LeaderGuard leaderGuard, StepGuard guard) {
+        this(cluster, new FencedKeys(store, Key.clusterPrefix(cluster), leaderGuard, guard));
     }
 
     private JournalStore(String cluster, FencedKeys keys) {
@@ -250,9 +250,9 @@ public final class JournalStore {
      * @param without the nodes that still have the old data, and may rejoin only by a re-clone
      */
     public void adoptAfterRestore(
-            Topology topology, Restoration order, Collection<String> without) {
+            Topology topology, Restoration restoration, Collection<String> without) {
         Restoration done =
-                order.done(
+                restoration.done(
                         "%s is the primary in epoch %s"
                                 .formatted(topology.primary(), topology.epoch()),
                         topology.since());
@@ -262,13 +262,13 @@ public final class JournalStore {
         FencedKeys current = keys.emptyCopy();
         current.load();
         current.value(Key.identities(cluster))
-                .filter(identities -> !order.applyTo(identities).equals(identities))
+                .filter(identities -> !restoration.applyTo(identities).equals(identities))
                 .ifPresent(
                         identities ->
                                 changes.add(
                                         current.change(
                                                 Key.identities(cluster),
-                                                order.applyTo(identities))));
+                                                restoration.applyTo(identities))));
         adopt(topology, without, changes);
     }
 
@@ -297,7 +297,7 @@ public final class JournalStore {
      * @param file the changes to the cluster file
      * @return the journal of the new epoch
      */
-    public Journal switchUpgradeSides(Topology topology, MajorUpgrade order, List<Change<?>> file) {
+    public Journal switchUpgradeSides(Topology topology, MajorUpgrade upgrade, List<Change<?>> file) {
         Journal opening =
                 Journal.begin(
                                 topology.epoch().next(),
@@ -321,7 +321,7 @@ public final class JournalStore {
                                 List.of())));
         changes.add(change(Key.recovery(cluster), opening));
         changes.add(records.change(opening, EpochRecord.Outcome.BEGUN));
-        changes.add(change(Key.majorUpgrade(cluster), order));
+        changes.add(change(Key.majorUpgrade(cluster), upgrade));
         keys.commit(changes.toArray(Change<?>[]::new));
         return opening;
     }

@@ -23,12 +23,12 @@ public final class MigrationStore {
 
     private final String cluster;
     private final FencedKeys keys;
-    private final JournalStore book;
+    private final JournalStore journalStore;
 
-    MigrationStore(String cluster, FencedKeys keys, JournalStore book) {
+    MigrationStore(String cluster, FencedKeys keys, JournalStore journalStore) {
         this.cluster = cluster;
         this.keys = keys;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     public Optional<Migration> current() {
@@ -74,7 +74,7 @@ public final class MigrationStore {
         changes.addAll(activateFile(next, stored, topology.since()));
         changes.add(keys.change(Key.members(cluster), null));
         changes.add(keys.change(Migration.key(cluster), next));
-        book.adopt(topology, List.of(), changes);
+        journalStore.adopt(topology, List.of(), changes);
     }
 
     /** Activates Patroni's cluster file, which ends pgbaton's failovers. */

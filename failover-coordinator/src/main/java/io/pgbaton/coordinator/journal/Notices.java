@@ -54,8 +54,8 @@ public final class Notices {
     }
 
     /** Stores the outlook: what would happen if one more component failed. */
-    public void outlook(FailureForecast outlook) {
-        keys.put(Key.outlook(cluster), outlook, 0);
+    public void outlook(FailureForecast forecast) {
+        keys.put(Key.outlook(cluster), forecast, 0);
     }
 
     /** Returns the stored comparison of {@code spec.parameters} with the nodes. */

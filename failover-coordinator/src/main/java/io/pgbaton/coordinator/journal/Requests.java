@@ -69,15 +69,15 @@ public final class Requests {
     }
 
     /** Returns the progress that each node has reported for an in-place restore, by node name. */
-    public Map<String, RestoreProgress> restoreProgress(Restoration order) {
+    public Map<String, RestoreProgress> restoreProgress(Restoration restoration) {
         return keys.values(Key.restoredPrefix(cluster), RestoreProgress.class).stream()
-                .filter(its -> its.order().equals(order.id()))
+                .filter(its -> its.order().equals(restoration.id()))
                 .collect(Collectors.toMap(RestoreProgress::node, Function.identity()));
     }
 
     /** Returns what the source node of an in-place restore has reported as restored. */
-    public Optional<RestoreResult> restoreResult(Restoration order) {
-        return Optional.ofNullable(restoreProgress(order).get(order.source()))
+    public Optional<RestoreResult> restoreResult(Restoration restoration) {
+        return Optional.ofNullable(restoreProgress(restoration).get(restoration.source()))
                 .map(RestoreProgress::result);
     }
 
@@ -100,15 +100,15 @@ public final class Requests {
     }
 
     /** Returns the progress that each node has reported for a major upgrade, by node name. */
-    public Map<String, UpgradeProgress> upgradeProgress(MajorUpgrade order) {
+    public Map<String, UpgradeProgress> upgradeProgress(MajorUpgrade upgrade) {
         return keys.values(Key.upgradedPrefix(cluster), UpgradeProgress.class).stream()
-                .filter(its -> its.order().equals(order.id()))
+                .filter(progress -> progress.order().equals(upgrade.id()))
                 .collect(Collectors.toMap(UpgradeProgress::node, Function.identity()));
     }
 
     /** Stores the progress of a major upgrade. */
-    public void storeResult(MajorUpgrade order) {
-        keys.commit(keys.change(Key.majorUpgrade(cluster), order));
+    public void storeResult(MajorUpgrade upgrade) {
+        keys.commit(keys.change(Key.majorUpgrade(cluster), upgrade));
     }
 
     /**
@@ -160,8 +160,8 @@ public final class Requests {
     }
 
     /** Stores the status or result of a forced failover request. */
-    public void storeResult(ForcedFailoverRequest order) {
-        keys.commit(keys.change(Key.failover(cluster), order));
+    public void storeResult(ForcedFailoverRequest request) {
+        keys.commit(keys.change(Key.failover(cluster), request));
     }
 
     /** Stores the progress of a rolling restart. */
@@ -170,7 +170,7 @@ public final class Requests {
     }
 
     /** Stores what an in-place restore is waiting for, or its result. */
-    public void storeResult(Restoration order) {
-        keys.commit(keys.change(Key.restoration(cluster), order));
+    public void storeResult(Restoration restoration) {
+        keys.commit(keys.change(Key.restoration(cluster), restoration));
     }
 }

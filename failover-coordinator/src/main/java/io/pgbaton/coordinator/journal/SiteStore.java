@@ -57,8 +57,8 @@ public final class SiteStore {
         return keys.value(Key.siteTake(cluster));
     }
 
-    public void answer(SiteActivationRequest order) {
-        keys.put(Key.siteTake(cluster), order, 0);
+    public void answer(SiteActivationRequest request) {
+        keys.put(Key.siteTake(cluster), request, 0);
     }
 
     /** Returns the latest stored status report on both sites. */

@@ -34,9 +34,9 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
      * The maximum time to wait for a deleted pod to be replaced. A stopping server first writes a
      * checkpoint, and a primary first performs a switchover.
      */
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    private static final Duration REPLACEMENT_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -54,7 +54,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
                         .inNamespace(namespace)
                         .withLabels(labels)
                         .runnableInformer(0)
-                        .exceptionHandler((started, trouble) -> true);
+                        .exceptionHandler((started, problem) -> true);
         pods.start();
     }
 
@@ -151,7 +151,7 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
 
     @Override
     public Duration maxDuration() {
-        return LONGEST;
+        return REPLACEMENT_TIMEOUT;
     }
 
     /**
@@ -167,9 +167,9 @@ public final class KubernetesPods implements NodePods, AutoCloseable {
             }
             client.pods().inNamespace(namespace).withName(node.name()).delete();
             boolean replaced =
-                    Wait.every(LOOK)
+                    Wait.every(POLL_INTERVAL)
                             .until(
-                                    LONGEST,
+                                    REPLACEMENT_TIMEOUT,
                                     () ->
                                             !pod(node.name())
                                                     .map(KubernetesPods::uid)

@@ -40,16 +40,16 @@ import org.jspecify.annotations.Nullable;
 public final class PodLabeler implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PodLabeler.class);
-    private static final Duration EVERY = Duration.ofMillis(250);
-    private static final Duration WHILE_IDLE = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Labels NONE = new Labels(null, false);
 
     private final DeciderContext decider;
     private final NodePods pods;
     private final AlertBoard alerts;
     private final PodLabels labels = new PodLabels(System::nanoTime);
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
     private final PoolEndpoints pools;
     private final SharedHosts sharedHosts = new SharedHosts();
     private final Thread thread;
@@ -85,9 +85,9 @@ public final class PodLabeler implements AutoCloseable {
     private long pause(long news) {
         try {
             if (decider.evidence().isIdle()) {
-                return decider.evidence().await(news, WHILE_IDLE);
+                return decider.evidence().await(news, IDLE_INTERVAL);
             }
-            Wait.sleepOrThrow(EVERY);
+            Wait.sleepOrThrow(INTERVAL);
         } catch (InterruptedException e) {
             closed = true;
         }
@@ -102,26 +102,26 @@ public final class PodLabeler implements AutoCloseable {
         }
         Journal journal = value(view.journal());
         boolean moving = journal != null && journal.blocksClients(topology);
-        String trouble = null;
+        String problem = null;
         try {
             unlabelInactiveSide(value(view.majorUpgrade()));
         } catch (IOException e) {
-            trouble = reason(e);
+            problem = reason(e);
         }
         for (NodeLine node : NodeLines.of(seen(), spec, topology, journal, now())) {
             try {
                 label(node, moving);
             } catch (IOException e) {
-                trouble = reason(e);
+                problem = reason(e);
             }
         }
         try {
             pools.reconcile(spec, topology.epoch());
             warnOfSharedHosts(spec);
         } catch (IOException e) {
-            trouble = reason(e);
+            problem = reason(e);
         }
-        tell(trouble);
+        tell(problem);
     }
 
     /**
@@ -171,11 +171,11 @@ public final class PodLabeler implements AutoCloseable {
         }
     }
 
-    private void tell(@Nullable String trouble) {
-        if (trouble == null) {
-            since.track(AlertKind.DOORS_NOT_KEPT, null);
+    private void tell(@Nullable String problem) {
+        if (problem == null) {
+            timers.track(AlertKind.DOORS_NOT_KEPT, null);
             alerts.clear(decider.cluster(), AlertKind.DOORS_NOT_KEPT.label(), now());
-        } else if (since.track(AlertKind.DOORS_NOT_KEPT, true).compareTo(PATIENCE) > 0) {
+        } else if (timers.track(AlertKind.DOORS_NOT_KEPT, true).compareTo(TIMEOUT) > 0) {
             alerts.open(
                     new AlertOpened(
                             decider.cluster(),
@@ -184,7 +184,7 @@ public final class PodLabeler implements AutoCloseable {
                             Severity.WARNING.label(),
                             "The labels of the pods cannot be updated, so Services may route to the"
                                     + " wrong node or to a failed pool: "
-                                    + trouble,
+                                    + problem,
                             AlertKind.DOORS_NOT_KEPT.runbook(),
                             now()));
         }

@@ -20,15 +20,15 @@ final class PodLabels {
      * How long a standby stays labeled for reads after it ceases to qualify. A standby stops
      * streaming briefly when it is repointed to a new primary.
      */
-    private static final Duration MOMENT = Duration.ofSeconds(2);
+    private static final Duration READ_LABEL_GRACE = Duration.ofSeconds(2);
 
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    PodLabels(LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    PodLabels(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -42,12 +42,12 @@ final class PodLabels {
     Labels of(NodeLine node, boolean moving, Labels has) {
         String role = role(node, moving);
         boolean may = node.noReads() == null;
-        Duration closed = since.track(node.node(), may ? null : "closed");
+        Duration closed = timers.track(node.node(), may ? null : "closed");
         boolean stays =
                 has.reads()
                         && STANDBY.equals(has.role())
                         && STANDBY.equals(role)
-                        && closed.compareTo(MOMENT) < 0;
+                        && closed.compareTo(READ_LABEL_GRACE) < 0;
         return new Labels(role, may || stays);
     }
 

@@ -44,7 +44,7 @@ final class PoolEndpoints {
     private final Store store;
     private final PoolFeed feed;
     private final PoolPods pods;
-    private final Timers since;
+    private final Timers timers;
     private final PoolAdmission admission = new PoolAdmission();
 
     /** The epoch that etcd last reported for each pool. */
@@ -54,13 +54,13 @@ final class PoolEndpoints {
     private final Map<String, Boolean> excluding = new HashMap<>();
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    PoolEndpoints(Store store, PoolFeed feed, PoolPods pods, LongSupplier nanos) {
+    PoolEndpoints(Store store, PoolFeed feed, PoolPods pods, LongSupplier nanoTime) {
         this.store = store;
         this.feed = feed;
         this.pods = pods;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /** Updates the labels and the Service for the epoch of the current topology. */
@@ -95,12 +95,12 @@ final class PoolEndpoints {
         if (service == null) {
             return;
         }
-        if (!Objects.equals(excluding.get(service), exclude) || (exclude && since.isDue(service))) {
+        if (!Objects.equals(excluding.get(service), exclude) || (exclude && timers.isDue(service))) {
             // A request that fails may still have been applied.
             excluding.remove(service);
             pods.excludeWithdrawn(service, exclude);
             excluding.put(service, exclude);
-            since.postpone(service, REAPPLY);
+            timers.postpone(service, REAPPLY);
         }
     }
 

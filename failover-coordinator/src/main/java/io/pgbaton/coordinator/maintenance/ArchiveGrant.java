@@ -23,12 +23,12 @@ import org.jboss.logging.Logger;
 final class ArchiveGrant {
 
     private static final Logger LOG = Logger.getLogger(ArchiveGrant.class);
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
     private final Alert alert;
     private volatile String granted = "";
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
 
     ArchiveGrant(RecoveryContext context) {
         this.context = context;
@@ -38,18 +38,18 @@ final class ArchiveGrant {
     /** Returns whether the permit must be granted or checked again now. */
     boolean due(Topology topology) {
         return context.spec().backup() != null
-                && (!granted.equals(value(topology)) || since.isDue(this));
+                && (!granted.equals(value(topology)) || timers.isDue(this));
     }
 
     /**
      * Grants the archive permit to the primary of a sealed epoch. After a failure, the grant
      * remains due.
      */
-    void grant(Promise mine, Topology topology) {
+    void grant(Promise ownPromise, Topology topology) {
         try {
-            if (given(mine, topology)) {
+            if (given(ownPromise, topology)) {
                 granted = value(topology);
-                since.postpone(this, AGAIN);
+                timers.postpone(this, RETRY_INTERVAL);
                 alert.clear();
             }
         } catch (NodeException e) {
@@ -67,7 +67,7 @@ final class ArchiveGrant {
         }
     }
 
-    private boolean given(Promise mine, Topology topology) throws NodeException {
+    private boolean given(Promise ownPromise, Topology topology) throws NodeException {
         ClusterSpec.Node node = context.spec().nodeOrThrow(topology.primary());
         ClusterSpec.Role role = context.spec().credentials().control();
         Login login = Login.readOnly(role, ControlSession.DATABASE);
@@ -79,7 +79,7 @@ final class ArchiveGrant {
                 return true;
             }
             context.guard().check(step);
-            if (permit.tryLock().filter(promised -> !promised.forbids(mine)).isEmpty()) {
+            if (permit.tryLock().filter(promised -> !promised.forbids(ownPromise)).isEmpty()) {
                 return false;
             }
             context.guard().check(step);

@@ -23,7 +23,7 @@ import java.util.Set;
 public final class ClusterMaintenance implements AutoCloseable {
 
     private final DeciderContext decider;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final StreamingMaintenance maintenance;
     private final RejoinRestarts restarts;
     private final LimitRestarts limitRestarts;
@@ -36,10 +36,10 @@ public final class ClusterMaintenance implements AutoCloseable {
     public ClusterMaintenance(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             ReadinessWatch readiness) {
         this.decider = decider;
-        this.book = book;
+        this.journalStore = journalStore;
         this.context = context;
         this.maintenance = new StreamingMaintenance(decider, context, readiness);
         this.restarts = new RejoinRestarts(context);
@@ -47,7 +47,7 @@ public final class ClusterMaintenance implements AutoCloseable {
                 new LimitRestarts(context, System::nanoTime, Thread::startVirtualThread);
         RecoveryContext routine =
                 context.withDialer(LoginLimit.shared().limiting(decider.dialer()));
-        this.parameters = new ParameterMaintenance(routine, book, tasks, decider.views());
+        this.parameters = new ParameterMaintenance(routine, journalStore, tasks, decider.views());
         this.localTopologies = new LocalTopologies(decider, routine, tasks);
     }
 
@@ -60,15 +60,15 @@ public final class ClusterMaintenance implements AutoCloseable {
     public void maintainWhileServing(Topology topology, Evidence evidence, boolean moved) {
         if (!moved) {
             repairStandbysAndRule(topology, evidence);
-            parameters.maintain(new Promise(topology.epoch(), book.token()));
-            localTopologies.maintain(topology, book.token(), evidence);
+            parameters.maintain(new Promise(topology.epoch(), journalStore.token()));
+            localTopologies.maintain(topology, journalStore.token(), evidence);
         }
         restarts.restartNodesThatMustRejoin(topology, evidence, maintenance.diverged());
     }
 
     /** Repoints standbys that do not follow the primary, and keeps the quorum rule up to date. */
     public void repairStandbysAndRule(Topology topology, Evidence evidence) {
-        maintenance.maintain(book, topology, evidence);
+        maintenance.maintain(journalStore, topology, evidence);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class ClusterMaintenance implements AutoCloseable {
 
     /** Terminates the primary's walsenders whose standbys are silent, whatever the verdict. */
     public void endSilentStreams(Topology topology, Evidence evidence) {
-        NodeAccess access = context.access(new Promise(topology.epoch(), book.token()));
+        NodeAccess access = context.access(new Promise(topology.epoch(), journalStore.token()));
         for (NodeState.Sender sender :
                 walsenders.find(context.spec(), topology.primary(), evidence)) {
             tasks.runInBackground(
@@ -94,12 +94,12 @@ public final class ClusterMaintenance implements AutoCloseable {
 
     /** Fences every node other than the primary that accepts writes, whatever the verdict. */
     public void fenceStrayPrimaries(Topology topology, Evidence evidence) {
-        maintenance.fenceStrayPrimaries(book, topology, evidence);
+        maintenance.fenceStrayPrimaries(journalStore, topology, evidence);
     }
 
     /** Restarts nodes that must rejoin as standbys before an open journal's epoch can be sealed. */
     public void restartNodesForSeal(Journal open, Topology sealed) {
-        restarts.restartVotersForSeal(open, sealed, book.epochs(), decider.evidence().snapshot());
+        restarts.restartVotersForSeal(open, sealed, journalStore.epochs(), decider.evidence().snapshot());
     }
 
     /**

@@ -29,8 +29,8 @@ import org.jboss.logging.Logger;
 final class FailoverSlotMaintenance {
 
     private static final Logger LOG = Logger.getLogger(FailoverSlotMaintenance.class);
-    private static final Duration AGAIN = Duration.ofSeconds(2);
-    private static final Duration LATEST = Duration.ofSeconds(30);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private static final String DROP =
             "select pg_drop_replication_slot(slot_name) from pg_replication_slots"
@@ -39,7 +39,7 @@ final class FailoverSlotMaintenance {
     private final RecoveryContext context;
     private final BackgroundTasks background;
     private final Timers timers = new Timers(System::nanoTime);
-    private final Backoff retries = new Backoff(AGAIN, LATEST);
+    private final Backoff retries = new Backoff(RETRY_INTERVAL, MAX_RETRY_INTERVAL);
 
     /** A change to one node. */
     @FunctionalInterface
@@ -113,7 +113,7 @@ final class FailoverSlotMaintenance {
 
     private void inBackground(NodeAccess access, String node, Change change) {
         background.retryInBackground(
-                "failover-slots-" + node, AGAIN, LATEST, () -> applyIfFree(access, node, change));
+                "failover-slots-" + node, RETRY_INTERVAL, MAX_RETRY_INTERVAL, () -> applyIfFree(access, node, change));
     }
 
     private static boolean applyIfFree(NodeAccess access, String node, Change change) {

@@ -37,7 +37,7 @@ final class HeldStandbys {
      * The interval between comparisons of a standby that needs no further action. A repointed
      * standby may not stream for hours, and each comparison takes the control lock on the primary.
      */
-    private static final Duration AGAIN = Duration.ofSeconds(15);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(15);
 
     private final RecoveryContext context;
     private final Map<String, Found> found = new ConcurrentHashMap<>();
@@ -71,7 +71,7 @@ final class HeldStandbys {
                 standby.repointed()
                         || (standby.end() == HeldStandbyWal.End.PAST_FORK
                                 && standby.operatorPaused());
-        found.put(node, new Found(epoch, standby, Deadline.after(settled ? AGAIN : Duration.ZERO)));
+        found.put(node, new Found(epoch, standby, Deadline.after(settled ? RECHECK_INTERVAL : Duration.ZERO)));
         if (standby.replayed() != HeldStandbyWal.Replayed.DIVERGED) {
             act(epoch, node, standby);
         }
@@ -140,14 +140,14 @@ final class HeldStandbys {
                 alert(node, before.result());
             }
         } else if (past || standby.end() == HeldStandbyWal.End.UNKNOWN) {
-            Optional<String> trouble = context.restart().run(context.spec().nodeOrThrow(node));
+            Optional<String> problem = context.restart().run(context.spec().nodeOrThrow(node));
             LOG.infof(
                     "restart attempted for a delayed or paused standby node=%s end=%s error=%s",
-                    node, standby.end(), trouble.orElse("none"));
+                    node, standby.end(), problem.orElse("none"));
             restarts.put(
                     node,
                     new Restart(
-                            epoch, trouble.orElse("its restart did not run pgbaton node prepare")));
+                            epoch, problem.orElse("its restart did not run pgbaton node prepare")));
         }
     }
 

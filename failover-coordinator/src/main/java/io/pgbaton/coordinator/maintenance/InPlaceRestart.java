@@ -23,7 +23,7 @@ final class InPlaceRestart {
     static final Duration POD_REPLACEMENT = Duration.ofMinutes(2);
 
     /** How long a restart that makes progress may prevent a failover. */
-    static final Duration LONGEST = Duration.ofMinutes(10);
+    static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
     /** pgbaton-hand-over recognizes the hold by this name. */
     static final String AUTHOR = "pgbaton restart";
@@ -58,7 +58,7 @@ final class InPlaceRestart {
         Instant now = context.clock().instant();
         Hold hold =
                 requests.holdInForce(now).filter(held -> held.author().equals(AUTHOR)).orElse(null);
-        if (hold == null || now.isAfter(hold.since().plus(LONGEST))) {
+        if (hold == null || now.isAfter(hold.since().plus(MAX_DURATION))) {
             return false;
         }
         if (!hold.isActiveAt(now.plus(STARTUP))) {
@@ -105,7 +105,7 @@ final class InPlaceRestart {
         }
         return now.isAfter(convictedSince.plus(POD_REPLACEMENT))
                 ? Optional.of("its new pod did not accept connections in time")
-                : ended.flatMap(RestartRuns.Ended::trouble);
+                : ended.flatMap(RestartRuns.Ended::problem);
     }
 
     /** A host that restarts its server refuses connections; it is not silent. */
@@ -113,7 +113,7 @@ final class InPlaceRestart {
         if (!(verdict instanceof Verdict.Dead)) {
             return Optional.of("it is " + verdict.label());
         }
-        return ended.flatMap(RestartRuns.Ended::trouble)
+        return ended.flatMap(RestartRuns.Ended::problem)
                 .or(
                         () ->
                                 ended.filter(run -> run.timeSinceEnd().compareTo(STARTUP) > 0)

@@ -22,21 +22,21 @@ import org.jboss.logging.Logger;
 final class LimitRestarts {
 
     private static final Logger LOG = Logger.getLogger(LimitRestarts.class);
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
-    private final Timers since;
+    private final Timers timers;
     private final Executor background;
 
     /** The standbys that were restarted, and have not been seen streaming and replaying since. */
     private final Set<String> away = new HashSet<>();
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    LimitRestarts(RecoveryContext context, LongSupplier nanos, Executor background) {
+    LimitRestarts(RecoveryContext context, LongSupplier nanoTime, Executor background) {
         this.context = context;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
         this.background = background;
     }
 
@@ -57,7 +57,7 @@ final class LimitRestarts {
             // A pause at a later position is for another limit, and does not wait for the interval.
             String position = evidence.state(name).map(NodeState::replayLsn).orElse("");
             if (context.restart().unavailableReason().isEmpty()
-                    && since.claimIfDue(List.of(name, position), AGAIN)) {
+                    && timers.claimIfDue(List.of(name, position), RETRY_INTERVAL)) {
                 away.add(name);
                 background.execute(() -> restart(node));
             }

@@ -41,7 +41,7 @@ final class LocalTopologies {
 
     private static final Logger LOG = Logger.getLogger(LocalTopologies.class);
     private static final Duration FIRST_RETRY = Duration.ofMillis(500);
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(2);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(2);
 
     private static final String GRANTED =
             "select has_parameter_privilege('%s', 'alter system') and has_parameter_privilege('%s', 'alter system')"
@@ -83,7 +83,7 @@ final class LocalTopologies {
             tasks.retryInBackground(
                     "topology-" + node,
                     FIRST_RETRY,
-                    LONGEST_RETRY,
+                    MAX_RETRY,
                     () -> store(access, node, new Stored(wanted, server)));
         }
     }
@@ -156,17 +156,17 @@ final class LocalTopologies {
 
     /** The entry has the override's ID, so a repeated attempt adds no second one. */
     private void audit(StartOverride override) {
-        Requester by =
+        Requester requester =
                 new Requester(
                         override.id(), override.author(), "self-declared", override.reason(), null);
         new AuditLog(decider.store(), decider.cluster())
                 .commit(
                         OperationRecord.of(
                                 OperationType.ALLOW_START,
-                                by,
+                                requester,
                                 override.at(),
                                 override.node() + " may start without etcd"),
-                        by,
+                        requester,
                         List.of());
     }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 /** Reads {@link NextStart} from running servers. It changes nothing, and takes no lock. */
 final class NextStartReader {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * Selects the running and the configured value of each setting. {@code pg_file_settings} shows
@@ -110,7 +110,7 @@ final class NextStartReader {
             throws NodeException {
         List<String> errors =
                 new ArrayList<>(
-                        new FitnessReader(PATIENCE).read(dialer, spec, node).settings().flaws());
+                        new FitnessReader(TIMEOUT).read(dialer, spec, node).settings().flaws());
         if (!node.name().equals(primary)) {
             // Test the replication login: the standby's stream may have started with a password
             // that is no longer valid.
@@ -124,14 +124,14 @@ final class NextStartReader {
                                                             spec.credentials().replication())));
         }
         Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
-        try (Session session = dialer.connect(node.address(), login, PATIENCE)) {
+        try (Session session = dialer.connect(node.address(), login, TIMEOUT)) {
             rejected.putAll(
-                    NodeParameters.readRecord(session, PATIENCE)
+                    NodeParameters.readRecord(session, TIMEOUT)
                             .rejections(node.name(), spec.parameters()));
-            Rows settings = session.query(SETTINGS, PATIENCE);
+            Rows settings = session.query(SETTINGS, TIMEOUT);
             Map<String, String> running = byName(settings, "running");
             Map<String, String> configured = byName(settings, "configured");
-            Rows facts = session.query(FACTS, PATIENCE);
+            Rows facts = session.query(FACTS, TIMEOUT);
             boolean files = facts.isTrue(0, "files");
             errors.addAll(
                     files
@@ -186,6 +186,6 @@ final class NextStartReader {
     }
 
     private static List<String> column(Session session, String sql) throws NodeException {
-        return session.query(sql, PATIENCE).firstColumn();
+        return session.query(sql, TIMEOUT).firstColumn();
     }
 }

@@ -33,18 +33,18 @@ final class QuorumRuleMaintenance {
     private static final Logger LOG = Logger.getLogger(QuorumRuleMaintenance.class);
 
     /** The delay before retrying a rule change that was not confirmed. */
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * How long {@code synchronous_standby_names} must differ from the quorum rule before it is
      * corrected. Observations from before a change have expired by then.
      */
-    private static final Duration STALE = AgedObservation.FRESH.plusMillis(500);
+    private static final Duration STALE = AgedObservation.MAX_AGE.plusMillis(500);
 
     private final RecoveryContext context;
     private final Absences absences = new Absences();
     private final DegradedAlert degraded;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
 
     QuorumRuleMaintenance(RecoveryContext context) {
         this.context = context;
@@ -57,7 +57,7 @@ final class QuorumRuleMaintenance {
      * @param following the standbys that report that they follow through this epoch's slots
      */
     void advanceRuleChange(
-            JournalStore book, Topology topology, Evidence evidence, Set<String> following) {
+            JournalStore journalStore, Topology topology, Evidence evidence, Set<String> following) {
         NodeState primary = evidence.state(topology.primary()).orElse(null);
         if (primary == null || primary.inRecovery()) {
             return;
@@ -72,7 +72,7 @@ final class QuorumRuleMaintenance {
         Set<String> streaming = streaming(primary, voters, following);
         long now = System.nanoTime();
         absences.recordCheck(topology.epoch(), voters, streaming, now);
-        if (!since.isDue(this)) {
+        if (!timers.isDue(this)) {
             return;
         }
         SortedSet<String> gone =
@@ -81,9 +81,9 @@ final class QuorumRuleMaintenance {
                 RulePlan.next(context.spec(), topology, streaming, gone, delayed(evidence))
                         .or(() -> ruleToReapply(topology, primary));
         if (next.isPresent()) {
-            boolean done = change(book, topology, next.get());
-            since.track(this, null);
-            since.postpone(this, done ? Duration.ZERO : AGAIN);
+            boolean done = change(journalStore, topology, next.get());
+            timers.track(this, null);
+            timers.postpone(this, done ? Duration.ZERO : RETRY_INTERVAL);
         }
     }
 
@@ -93,7 +93,7 @@ final class QuorumRuleMaintenance {
      */
     private Optional<QuorumRule> ruleToReapply(Topology topology, NodeState primary) {
         boolean named = topology.rule().standbyNames().matches(primary.synchronousStandbyNames());
-        return since.track(this, named ? null : true).compareTo(STALE) > 0
+        return timers.track(this, named ? null : true).compareTo(STALE) > 0
                 ? Optional.of(topology.rule())
                 : Optional.empty();
     }
@@ -125,15 +125,15 @@ final class QuorumRuleMaintenance {
         return delayed;
     }
 
-    private boolean change(JournalStore book, Topology topology, QuorumRule next) {
+    private boolean change(JournalStore journalStore, Topology topology, QuorumRule next) {
         String why = RulePlan.describeChange(topology.rule(), next);
         try {
-            Promise promise = new Promise(topology.epoch(), book.token());
+            Promise promise = new Promise(topology.epoch(), journalStore.token());
             boolean done =
-                    new RuleChange(context.access(promise), book).changeTo(topology, next, why);
+                    new RuleChange(context.access(promise), journalStore).changeTo(topology, next, why);
             LOG.infof("quorum rule %s rule=%s", done ? "applied" : "not confirmed", next);
             if (done) {
-                book.topology().ifPresent(context::publishTopology);
+                journalStore.topology().ifPresent(context::publishTopology);
             }
             return done;
         } catch (NodeException | HigherPromiseException e) {

@@ -35,28 +35,28 @@ final class ReceiverTimeouts {
                     .formatted(SETTING);
 
     /** How long a standby keeps the long timeout after it has caught up. */
-    private static final Duration KEPT = Duration.ofSeconds(10);
+    private static final Duration LONG_TIMEOUT_GRACE = Duration.ofSeconds(10);
 
     private record Checked(Epoch epoch, boolean lagging) {}
 
     /** The state for which each node was last found with the right value. */
     private final Map<String, Checked> checked = new ConcurrentHashMap<>();
 
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    ReceiverTimeouts(LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    ReceiverTimeouts(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /** Returns whether a standby lags in replay, or did so recently. */
     boolean isLagging(String node, Evidence evidence) {
         if (evidence.backlog(node).isPresent()) {
-            since.postpone(node, KEPT);
+            timers.postpone(node, LONG_TIMEOUT_GRACE);
         }
-        return !since.isDue(node);
+        return !timers.isDue(node);
     }
 
     boolean isDue(String node, Epoch epoch, boolean lagging) {

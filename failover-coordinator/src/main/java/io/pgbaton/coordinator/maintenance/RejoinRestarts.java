@@ -33,10 +33,10 @@ import org.jboss.logging.Logger;
 final class RejoinRestarts {
 
     private static final Logger LOG = Logger.getLogger(RejoinRestarts.class);
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
     private final Set<String> away = ConcurrentHashMap.newKeySet();
 
     RejoinRestarts(RecoveryContext context) {
@@ -56,11 +56,11 @@ final class RejoinRestarts {
         HALF("was killed in mid-promotion, and is running as a primary", ""),
         OFF_LINE("cannot follow the primary with its current data", " --reclone");
 
-        private final String told;
+        private final String reported;
         private final String option;
 
-        RestartReason(String told, String option) {
-            this.told = told;
+        RestartReason(String reported, String option) {
+            this.reported = reported;
             this.option = option;
         }
     }
@@ -83,7 +83,7 @@ final class RejoinRestarts {
                 if (away.remove(node.name())) {
                     // The node has rejoined. A later problem is unrelated to that restart, and
                     // need not wait for the retry interval.
-                    since.postpone(node.name(), Duration.ZERO);
+                    timers.postpone(node.name(), Duration.ZERO);
                 }
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
             } else if (state.inRecovery() && offLine.contains(node.name())) {
@@ -137,40 +137,40 @@ final class RejoinRestarts {
                 && StandbyNames.isFenced(state.synchronousStandbyNames());
     }
 
-    private void later(Epoch epoch, ClusterSpec.Node node, RestartReason ill) {
-        if (!since.claimIfDue(node.name(), AGAIN)) {
+    private void later(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
+        if (!timers.claimIfDue(node.name(), RETRY_INTERVAL)) {
             return;
         }
         away.add(node.name());
-        Thread.ofVirtual().name("restart-" + node.name()).start(() -> restart(epoch, node, ill));
+        Thread.ofVirtual().name("restart-" + node.name()).start(() -> restart(epoch, node, reason));
     }
 
-    private void restart(Epoch epoch, ClusterSpec.Node node, RestartReason ill) {
-        Optional<String> trouble = restart(node, ill);
+    private void restart(Epoch epoch, ClusterSpec.Node node, RestartReason reason) {
+        Optional<String> problem = restart(node, reason);
         LOG.infof(
                 "restart attempted because the node %s node=%s epoch=%s error=%s",
-                ill.told, node.name(), epoch, trouble.orElse("none"));
-        trouble.ifPresent(why -> alert(node.name(), ill, why));
+                reason.reported, node.name(), epoch, problem.orElse("none"));
+        problem.ifPresent(why -> alert(node.name(), reason, why));
     }
 
-    private Optional<String> restart(ClusterSpec.Node node, RestartReason ill) {
+    private Optional<String> restart(ClusterSpec.Node node, RestartReason reason) {
         ClusterSpec spec = context.spec();
         boolean asks = spec.rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
-        if (ill == RestartReason.OFF_LINE && asks) {
+        if (reason == RestartReason.OFF_LINE && asks) {
             return Optional.of("rejoin.reclone is set to ask in the cluster file");
         }
-        Optional<String> trouble = context.restart().run(node);
-        return trouble.isEmpty() && ill == RestartReason.NEEDED && asks
+        Optional<String> problem = context.restart().run(node);
+        return problem.isEmpty() && reason == RestartReason.NEEDED && asks
                 ? Optional.of(
                         "rejoin.reclone is set to ask, so pgbaton node prepare is waiting on that host")
-                : trouble;
+                : problem;
     }
 
-    private void alert(String node, RestartReason ill, String why) {
+    private void alert(String node, RestartReason reason, String why) {
         Alert.ofNode(context, node, AlertKind.RESTART_NEEDED)
                 .raise(
                         Severity.WARNING,
                         "%s %s (%s): unless pgbaton node prepare is already running on that host, stop PostgreSQL there, run pgbaton node prepare --node %s --data DIRECTORY%s, and start PostgreSQL again"
-                                .formatted(node, ill.told, why, node, ill.option));
+                                .formatted(node, reason.reported, why, node, reason.option));
     }
 }

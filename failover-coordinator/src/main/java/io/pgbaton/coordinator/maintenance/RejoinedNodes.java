@@ -30,7 +30,7 @@ final class RejoinedNodes {
     private final RecoveryContext context;
     private Set<String> known = Set.of();
     private Epoch epoch = Epoch.NONE;
-    private volatile boolean untold;
+    private volatile boolean unreported;
 
     RejoinedNodes(Store store, RecoveryContext context) {
         this.store = store;
@@ -42,12 +42,12 @@ final class RejoinedNodes {
      *
      * @param following the standbys that currently stream through this epoch's slots
      */
-    void checkForRejoins(JournalStore book, Topology topology, Set<String> following) {
+    void checkForRejoins(JournalStore journalStore, Topology topology, Set<String> following) {
         Set<String> onTheLine = new TreeSet<>(following);
         onTheLine.add(topology.primary());
         Set<String> arrived = new TreeSet<>(onTheLine);
         // A recovery may have listed nodes that were streaming both before and after it.
-        if (!untold && epoch.equals(topology.epoch())) {
+        if (!unreported && epoch.equals(topology.epoch())) {
             arrived.removeAll(known);
         }
         epoch = topology.epoch();
@@ -55,8 +55,8 @@ final class RejoinedNodes {
         if (arrived.isEmpty()) {
             return;
         }
-        untold = false;
-        arrived.forEach(book::removeFromRecloneLists);
+        unreported = false;
+        arrived.forEach(journalStore::removeFromRecloneLists);
         Thread.ofVirtual().name("rejoined-nodes").start(() -> tell(arrived));
     }
 
@@ -71,7 +71,7 @@ final class RejoinedNodes {
             }
         } catch (StoreUnavailable e) {
             LOG.debugf("failed to publish rejoined nodes, will retry cause=%s", e.getMessage());
-            untold = true;
+            unreported = true;
         }
     }
 

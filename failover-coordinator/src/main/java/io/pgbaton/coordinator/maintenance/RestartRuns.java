@@ -21,9 +21,9 @@ final class RestartRuns {
     /**
      * A restart that has ended.
      *
-     * @param trouble the reason for its failure, or empty if it succeeded
+     * @param problem the reason for its failure, or empty if it succeeded
      */
-    record Ended(long nanos, Optional<String> trouble) {
+    record Ended(long nanos, Optional<String> problem) {
 
         /** Returns the time since the restart ended. */
         Duration timeSinceEnd() {
@@ -70,11 +70,11 @@ final class RestartRuns {
                 .start(
                         () -> {
                             before.run();
-                            Optional<String> trouble = restart.run(node);
+                            Optional<String> problem = restart.run(node);
                             LOG.infof(
                                     "restart attempted for a rolling restart node=%s error=%s",
-                                    node.name(), trouble.orElse("none"));
-                            run.ended = Optional.of(new Ended(System.nanoTime(), trouble));
+                                    node.name(), problem.orElse("none"));
+                            run.ended = Optional.of(new Ended(System.nanoTime(), problem));
                         });
         return run;
     }

@@ -10,7 +10,7 @@ import io.pgbaton.connect.node.Sql;
  */
 final class RetentionSlot {
 
-    private static final String KEEP =
+    private static final String RETAIN_SQL =
             """
             select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = %1$s and wal_status = 'lost';
             select pg_create_physical_replication_slot(%1$s, true)
@@ -28,6 +28,6 @@ final class RetentionSlot {
      * epoch's slots.
      */
     static String keep(String slot, Lsn from, ClusterSpec spec) {
-        return KEEP.formatted(Sql.literal(slot), from, spec.allNodes().size() + 1);
+        return RETAIN_SQL.formatted(Sql.literal(slot), from, spec.allNodes().size() + 1);
     }
 }

@@ -51,7 +51,7 @@ public final class RollingRestarts {
      * How long a node may show no progress before it is a voter again, in addition to the restart
      * command's own timeout.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** How long a request waits for changed parameters to be applied and observed. */
     private static final Duration PARAMETER_WAIT = Duration.ofSeconds(20);
@@ -59,7 +59,7 @@ public final class RollingRestarts {
     private static final Duration CHECKPOINT = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final InPlaceRestart inPlace;
     private final RestartRuns runs = new RestartRuns();
     private final RemainingNodesCheck remaining;
@@ -70,26 +70,26 @@ public final class RollingRestarts {
 
     private Lsn replayed = Lsn.ZERO;
 
-    public RollingRestarts(RecoveryContext context, JournalStore book, NodeActivity activity) {
+    public RollingRestarts(RecoveryContext context, JournalStore journalStore, NodeActivity activity) {
         this(
                 context,
-                book,
+                journalStore,
                 activity,
                 () ->
                         new NextStartReader(context.dialer(), context.spec(), context.routes())
-                                .readAll(book.topology().orElseThrow().primary()));
+                                .readAll(journalStore.topology().orElseThrow().primary()));
     }
 
     RollingRestarts(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             NodeActivity activity,
             Supplier<CompletableFuture<Map<String, NextStart>>> reader) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.activity = activity;
         this.remaining = new RemainingNodesCheck(reader, context.clock(), this::end);
-        this.inPlace = new InPlaceRestart(book.requests(), context);
+        this.inPlace = new InPlaceRestart(journalStore.requests(), context);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class RollingRestarts {
      */
     public void advance(Topology topology, Judgement judgement, Evidence evidence) {
         remaining.startRound();
-        RestartRequest request = book.requests().restart().orElse(null);
+        RestartRequest request = journalStore.requests().restart().orElse(null);
         if (request == null || request.hasEnded()) {
             if (request != null && judgement.verdict() instanceof Verdict.Healthy) {
                 inPlace.release();
@@ -144,7 +144,7 @@ public final class RollingRestarts {
                 .ifPresent(
                         why -> {
                             inPlace.release();
-                            book.requests()
+                            journalStore.requests()
                                     .restart()
                                     .filter(request -> !request.hasEnded())
                                     .ifPresent(
@@ -171,10 +171,10 @@ public final class RollingRestarts {
             inPlace.extend();
             return;
         }
-        Optional<String> trouble = ended.flatMap(RestartRuns.Ended::trouble);
-        if (trouble.isPresent()) {
+        Optional<String> problem = ended.flatMap(RestartRuns.Ended::problem);
+        if (problem.isPresent()) {
             inPlace.release();
-            end(request, State.STOPPED, node + " was not restarted: " + trouble.get());
+            end(request, State.STOPPED, node + " was not restarted: " + problem.get());
             return;
         }
         Evidence since =
@@ -200,7 +200,7 @@ public final class RollingRestarts {
             }
             return;
         }
-        if (plan.awaitsParameters(book.notices().parameters())) {
+        if (plan.awaitsParameters(journalStore.notices().parameters())) {
             if (now().isAfter(request.asked().plus(PARAMETER_WAIT))) {
                 end(
                         request,
@@ -215,14 +215,14 @@ public final class RollingRestarts {
             return;
         }
         Optional<String> bound =
-                book.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
+                journalStore.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
         if (bound.isPresent() && stops.stream().anyMatch(RestartStep::moves)) {
             end(request, State.REFUSED, bound.get());
             return;
         }
         remaining
                 .run(request, stops, plan)
-                .ifPresent(check -> book.requests().storeResult(planned(request, stops, check)));
+                .ifPresent(check -> journalStore.requests().storeResult(planned(request, stops, check)));
     }
 
     private static RestartRequest planned(
@@ -249,7 +249,7 @@ public final class RollingRestarts {
         if (missing.isPresent()) {
             return missing;
         }
-        return book.requests().holdInForce(now()).map(Hold::describe);
+        return journalStore.requests().holdInForce(now()).map(Hold::describe);
     }
 
     private static Optional<String> unwell(Judgement judgement, RestartPlan plan) {
@@ -274,7 +274,7 @@ public final class RollingRestarts {
                 unwell(judgement, plan)
                         .or(
                                 () ->
-                                        book.requests()
+                                        journalStore.requests()
                                                 .holdInForce(now())
                                                 .filter(_ -> stop.inPlace())
                                                 .map(Hold::describe));
@@ -282,7 +282,7 @@ public final class RollingRestarts {
             // The primary is checked when its switchover is requested.
             if (stop.moves() || remaining.run(request, request.stops(), plan).isPresent()) {
                 runs.forget(stop.node());
-                book.requests().storeResult(request.withStep(Step.RESTARTING, now()));
+                journalStore.requests().storeResult(request.withStep(Step.RESTARTING, now()));
                 if (stop.inPlace()) {
                     inPlace.hold(request, stop.node());
                     runs.start(
@@ -291,7 +291,7 @@ public final class RollingRestarts {
                             () -> checkpoint(plan.topology()));
                 }
             }
-        } else if (now().isAfter(RemainingNodesCheck.lastStep(request).plus(PATIENCE))) {
+        } else if (now().isAfter(RemainingNodesCheck.lastStep(request).plus(TIMEOUT))) {
             end(request, State.STOPPED, unwell.get());
         }
     }
@@ -301,7 +301,7 @@ public final class RollingRestarts {
      */
     private void checkpoint(Topology topology) {
         try (Session session =
-                context.access(new Promise(topology.epoch(), book.token()))
+                context.access(new Promise(topology.epoch(), journalStore.token()))
                         .openUnlocked(topology.primary())) {
             session.query("checkpoint", CHECKPOINT);
         } catch (NodeException e) {
@@ -321,11 +321,11 @@ public final class RollingRestarts {
         if (ended.isEmpty()) {
             return;
         }
-        if (ended.get().trouble().isPresent()) {
+        if (ended.get().problem().isPresent()) {
             end(
                     request,
                     State.STOPPED,
-                    stop.node() + " was not restarted: " + ended.get().trouble().get());
+                    stop.node() + " was not restarted: " + ended.get().problem().get());
             return;
         }
         Evidence since = plan.evidence().since(stop.node(), ended.get().timeSinceEnd());
@@ -337,7 +337,7 @@ public final class RollingRestarts {
      * restarted, as it is after any switchover.
      */
     private void handlePrimary(RestartRequest request, RestartStep stop, RestartPlan plan) {
-        Optional<SwitchoverRequest> last = book.requests().switchover();
+        Optional<SwitchoverRequest> last = journalStore.requests().switchover();
         boolean own = last.filter(s -> s.id().equals(request.id())).isPresent();
         if (!own && last.filter(s -> !s.hasEnded()).isPresent()) {
             waitOrStop(request, stop, "another switchover was requested by " + last.get().author());
@@ -355,7 +355,7 @@ public final class RollingRestarts {
                                                     false,
                                                     now())
                                             .withForce(request.force()))
-                    .ifPresent(book.requests()::storeResult);
+                    .ifPresent(journalStore.requests()::storeResult);
         } else if (!last.get().hasEnded()) {
             // The switchover has its own limits.
             progressed = now();
@@ -391,11 +391,11 @@ public final class RollingRestarts {
         RestartRequest stepped = request.withStep(Step.BACK, now());
         LOG.infof(
                 "node back in sync after restart node=%s restart=%s", stop.node(), stepped.state());
-        book.requests().storeResult(stepped);
+        journalStore.requests().storeResult(stepped);
     }
 
     private void waitOrStop(RestartRequest request, RestartStep stop, String otherwise) {
-        Duration bound = PATIENCE.plus(context.restart().maxDuration());
+        Duration bound = TIMEOUT.plus(context.restart().maxDuration());
         Instant since = stop.since() == null ? request.asked() : stop.since();
         if (now().isAfter(since.plus(bound)) && now().isAfter(progressed.plus(bound))) {
             end(request, State.STOPPED, otherwise);
@@ -404,7 +404,7 @@ public final class RollingRestarts {
 
     private void end(RestartRequest request, State state, String why) {
         LOG.infof("rolling restart ended state=%s reason=%s", state, why);
-        book.requests().storeResult(request.ended(state, why));
+        journalStore.requests().storeResult(request.ended(state, why));
     }
 
     private Instant now() {

@@ -33,11 +33,11 @@ public final class RuleChange {
                     .formatted(FailoverSlots.SETTING);
 
     private final NodeAccess access;
-    private final JournalStore book;
+    private final JournalStore journalStore;
 
-    public RuleChange(NodeAccess access, JournalStore book) {
+    public RuleChange(NodeAccess access, JournalStore journalStore) {
         this.access = access;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     /**
@@ -57,7 +57,7 @@ public final class RuleChange {
                     "the quorum rule is being changed to " + pending + ", not to " + next);
         }
         if (changes && pending == null) {
-            book.write(topology.withPending(next));
+            journalStore.write(topology.withPending(next));
         }
         try (ControlSession primary = access.openControl(next.primary())) {
             if (primary.execute("select pg_is_in_recovery()").isTrue()
@@ -66,9 +66,9 @@ public final class RuleChange {
             }
         }
         if (changes) {
-            book.write(topology.withRule(next, why));
+            journalStore.write(topology.withRule(next, why));
         } else if (pending != null) {
-            book.write(topology.withPending(null));
+            journalStore.write(topology.withPending(null));
         }
         return true;
     }

@@ -24,15 +24,15 @@ final class SilentWalsenders {
 
     private static final Logger LOG = Logger.getLogger(SilentWalsenders.class);
 
-    static final Duration SILENCE = Duration.ofSeconds(3);
+    static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(3);
 
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    SilentWalsenders(LongSupplier nanos) {
-        this.since = new Timers(nanos);
+    SilentWalsenders(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -54,9 +54,9 @@ final class SilentWalsenders {
                             .findFirst()
                             .orElse(null);
             Duration unconfirmed =
-                    since.track(node.name(), behind == null ? null : behind.flushLsn());
+                    timers.track(node.name(), behind == null ? null : behind.flushLsn());
             if (behind != null
-                    && unconfirmed.compareTo(SILENCE) >= 0
+                    && unconfirmed.compareTo(SILENCE_THRESHOLD) >= 0
                     && !needsItsStream(node.name(), evidence)) {
                 silent.add(behind);
             }
@@ -76,7 +76,7 @@ final class SilentWalsenders {
                         .formatted(
                                 Sql.literal(sender.name()),
                                 Sql.literal(String.valueOf(sender.flushLsn())),
-                                SILENCE.toSeconds());
+                                SILENCE_THRESHOLD.toSeconds());
         try (Session session = access.openUnlocked(primary)) {
             if (!session.query(sql, access.timing().step()).isEmpty()) {
                 LOG.infof("terminated the walsender of a silent standby node=%s", sender.name());

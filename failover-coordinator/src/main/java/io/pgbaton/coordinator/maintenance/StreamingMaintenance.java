@@ -44,28 +44,28 @@ import org.jboss.logging.Logger;
 public final class StreamingMaintenance implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(StreamingMaintenance.class);
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * The interval for checking that etcd's leader is not on the primary's host. etcd rarely elects
      * a new leader.
      */
-    private static final Duration LEADER_AGAIN = Duration.ofSeconds(15);
+    private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(15);
 
-    private static final Duration ARCHIVE_LATEST = Duration.ofSeconds(30);
-    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
-    private static final Duration ARCHIVE_SLOTS_AGAIN = Duration.ofSeconds(30);
+    private static final Duration MAX_ARCHIVE_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration ARCHIVE_SLOT_CHECK_INTERVAL = Duration.ofSeconds(30);
 
-    private static final Duration LOGIN_AGAIN = Duration.ofSeconds(5);
-    private static final Duration TIMEOUTS_LATEST = Duration.ofMinutes(2);
-    private static final Duration SCHEDULER_AGAIN = Duration.ofMinutes(1);
+    private static final Duration LOGIN_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_TIMEOUT_CHECK_INTERVAL = Duration.ofMinutes(2);
+    private static final Duration SCHEDULER_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     /**
      * How long a standby must have been without an upstream before it is repointed. A lost upstream
      * may be the first sign of a failing primary. Repointing is then pointless, and the failover
      * needs exclusive access to the nodes.
      */
-    private static final Duration ASTRAY = Duration.ofMillis(500);
+    private static final Duration REPOINT_DELAY = Duration.ofMillis(500);
 
     private final RecoveryContext context;
     private final Consumer<String> leaderAway;
@@ -85,7 +85,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final MisroutedPoolAlert pools;
     private final ReadinessWatch readiness;
     private final DuplicateStandbys duplicates;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
 
     /**
      * The nodes that were found to have diverged, each with the epoch from whose primary it
@@ -94,7 +94,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     private final Map<String, Epoch> left = new ConcurrentHashMap<>();
 
     private Set<String> offLine = Set.of();
-    private final BackgroundTasks chores = new BackgroundTasks();
+    private final BackgroundTasks tasks = new BackgroundTasks();
 
     public StreamingMaintenance(
             DeciderContext decider, RecoveryContext context, ReadinessWatch readiness) {
@@ -104,7 +104,7 @@ public final class StreamingMaintenance implements AutoCloseable {
         this.rejoinedNodes = new RejoinedNodes(decider.store(), context);
         this.held = new HeldStandbys(context);
         this.rule = new QuorumRuleMaintenance(context);
-        this.failoverSlots = new FailoverSlotMaintenance(context, chores);
+        this.failoverSlots = new FailoverSlotMaintenance(context, tasks);
         this.grants = new GrantsAlert(context);
         this.archive = new ArchiveGrant(context);
         this.scheduler = new SchedulerWatch(decider.store(), context, System::nanoTime);
@@ -114,8 +114,8 @@ public final class StreamingMaintenance implements AutoCloseable {
     }
 
     /** Fences every node other than the primary that accepts writes, whatever the verdict. */
-    public void fenceStrayPrimaries(JournalStore book, Topology topology, Evidence evidence) {
-        Promise promise = new Promise(topology.epoch(), book.token());
+    public void fenceStrayPrimaries(JournalStore journalStore, Topology topology, Evidence evidence) {
+        Promise promise = new Promise(topology.epoch(), journalStore.token());
         for (ClusterSpec.Node node : context.spec().nodes()) {
             boolean stray =
                     !node.name().equals(topology.primary())
@@ -123,7 +123,7 @@ public final class StreamingMaintenance implements AutoCloseable {
                                     .filter(s -> !s.inRecovery() && !s.readOnly())
                                     .isPresent();
             if (stray) {
-                chores.runInBackground(node.name(), AGAIN, () -> fence(promise, node.name()));
+                tasks.runInBackground(node.name(), RETRY_INTERVAL, () -> fence(promise, node.name()));
             }
         }
     }
@@ -133,8 +133,8 @@ public final class StreamingMaintenance implements AutoCloseable {
      * standbys that do not follow it, and keeps the quorum rule and {@code
      * synchronous_standby_names} up to date.
      */
-    void maintain(JournalStore book, Topology topology, Evidence evidence) {
-        Promise promise = new Promise(topology.epoch(), book.token());
+    void maintain(JournalStore journalStore, Topology topology, Evidence evidence) {
+        Promise promise = new Promise(topology.epoch(), journalStore.token());
         Set<String> following = StreamingStandbys.of(context.spec(), topology, evidence);
         following.forEach(node -> Alert.ofNode(context, node, AlertKind.STRAY_PRIMARY).clear());
         for (ClusterSpec.Node node : context.spec().nodes()) {
@@ -142,20 +142,20 @@ public final class StreamingMaintenance implements AutoCloseable {
                 continue;
             }
             if (node.name().equals(topology.primary())) {
-                chores.runInBackground(
+                tasks.runInBackground(
                         "etcd-leader-" + node.name(),
-                        LEADER_AGAIN,
+                        LEADER_CHECK_INTERVAL,
                         () -> leaderAway.accept(node.host()));
             } else if (!following.contains(node.name())
                     && astray(node.name(), evidence)
                     && held.due(node.name(), topology.epoch())) {
-                chores.runInBackground(
-                        node.name(), AGAIN, () -> follow(promise, topology, node.name()));
+                tasks.runInBackground(
+                        node.name(), RETRY_INTERVAL, () -> follow(promise, topology, node.name()));
             } else if (following.contains(node.name())
                     && logins.isDue(context.spec(), node.name())) {
-                chores.runInBackground(
+                tasks.runInBackground(
                         "login-" + node.name(),
-                        LOGIN_AGAIN,
+                        LOGIN_INTERVAL,
                         () ->
                                 logins.apply(
                                         context.withDialer(dialer).access(promise),
@@ -165,52 +165,52 @@ public final class StreamingMaintenance implements AutoCloseable {
         }
         maintainReceiverTimeouts(promise, topology.primary(), following, evidence);
         Set<String> heldOnLine = held.notDiverged(topology.epoch());
-        heldOnLine.forEach(book::removeFromRecloneLists);
+        heldOnLine.forEach(journalStore::removeFromRecloneLists);
         left.keySet().removeAll(heldOnLine);
         left.keySet().removeAll(following);
         left.values().removeIf(epoch -> !epoch.equals(topology.epoch()));
         offLine = Set.copyOf(left.keySet());
-        book.markForReclone(topology.epoch(), offLine);
-        chores.runInBackground(
+        journalStore.markForReclone(topology.epoch(), offLine);
+        tasks.runInBackground(
                 "delayed-slots",
-                SLOTS_AGAIN,
+                SLOT_CHECK_INTERVAL,
                 () -> slots.maintain(context.access(promise), evidence));
         boolean upgrading =
-                book.requests().majorUpgrade().filter(upgrade -> !upgrade.hasEnded()).isPresent();
-        chores.runInBackground(
+                journalStore.requests().majorUpgrade().filter(upgrade -> !upgrade.hasEnded()).isPresent();
+        tasks.runInBackground(
                 "archive-slots",
-                ARCHIVE_SLOTS_AGAIN,
+                ARCHIVE_SLOT_CHECK_INTERVAL,
                 () ->
                         archiveSlots.maintain(
                                 context.access(promise),
                                 topology.primary(),
                                 upgrading,
                                 node -> evidence.state(node).isPresent()));
-        chores.runInBackground(
+        tasks.runInBackground(
                 "removed-slots",
-                SLOTS_AGAIN,
+                SLOT_CHECK_INTERVAL,
                 () -> removedSlots.drop(context.access(promise), topology));
         grants.check(evidence);
         duplicates.check(topology, evidence);
         if (archive.due(topology)) {
-            chores.retryInBackground(
+            tasks.retryInBackground(
                     "archive-" + topology.epoch(),
-                    AGAIN,
-                    ARCHIVE_LATEST,
+                    RETRY_INTERVAL,
+                    MAX_ARCHIVE_INTERVAL,
                     () -> {
                         archive.grant(promise, topology);
                         return !archive.due(topology);
                     });
         }
-        chores.runInBackground("scheduler", SCHEDULER_AGAIN, scheduler::check);
-        chores.runInBackground("pools", AGAIN, () -> pools.check(topology));
+        tasks.runInBackground("scheduler", SCHEDULER_CHECK_INTERVAL, scheduler::check);
+        tasks.runInBackground("pools", RETRY_INTERVAL, () -> pools.check(topology));
         if (readiness.due()) {
-            chores.runInBackground(
-                    "readiness", AGAIN, () -> readiness.check(promise, topology.primary()));
+            tasks.runInBackground(
+                    "readiness", RETRY_INTERVAL, () -> readiness.check(promise, topology.primary()));
         }
-        rejoinedNodes.checkForRejoins(book, topology, following);
-        failoverSlots.maintain(book, evidence);
-        rule.advanceRuleChange(book, topology, evidence, following);
+        rejoinedNodes.checkForRejoins(journalStore, topology, following);
+        failoverSlots.maintain(journalStore, evidence);
+        rule.advanceRuleChange(journalStore, topology, evidence, following);
     }
 
     private void maintainReceiverTimeouts(
@@ -221,10 +221,10 @@ public final class StreamingMaintenance implements AutoCloseable {
             if (!name.equals(primary) && !following.contains(name)) {
                 receiverTimeouts.forget(name);
             } else if (receiverTimeouts.isDue(name, promise.epoch(), lagging)) {
-                chores.retryInBackground(
+                tasks.retryInBackground(
                         "receiver-timeout-" + name,
-                        AGAIN,
-                        TIMEOUTS_LATEST,
+                        RETRY_INTERVAL,
+                        MAX_TIMEOUT_CHECK_INTERVAL,
                         () ->
                                 receiverTimeouts.apply(
                                         context.withDialer(LoginLimit.shared().limiting(dialer))
@@ -236,10 +236,10 @@ public final class StreamingMaintenance implements AutoCloseable {
     }
 
     private boolean astray(String node, Evidence evidence) {
-        boolean astray =
+        boolean diverged =
                 evidence.state(node).filter(StreamingStandbys::needsRepointing).isPresent();
-        Duration lasts = since.track(node, astray ? true : null);
-        return astray && lasts.compareTo(ASTRAY) >= 0;
+        Duration lasts = timers.track(node, diverged ? true : null);
+        return diverged && lasts.compareTo(REPOINT_DELAY) >= 0;
     }
 
     /**
@@ -261,7 +261,7 @@ public final class StreamingMaintenance implements AutoCloseable {
     void fence(Promise promise, String node) {
         try {
             boolean fenced =
-                    new SqlFence(context.access(promise)).fence(node, chores::shouldContinue);
+                    new SqlFence(context.access(promise)).fence(node, tasks::shouldContinue);
             LOG.warnf("stray primary detected node=%s fenced=%s", node, fenced);
             if (!fenced) {
                 // The node is a standby by now, or this decider's term has ended.
@@ -302,6 +302,6 @@ public final class StreamingMaintenance implements AutoCloseable {
 
     @Override
     public void close() {
-        chores.close();
+        tasks.close();
     }
 }

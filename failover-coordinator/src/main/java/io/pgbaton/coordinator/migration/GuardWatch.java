@@ -25,7 +25,7 @@ final class GuardWatch {
     private GuardWatch() {}
 
     /** Checks Patroni's keys once. May run on any thread. */
-    static void check(Store store, LeaderGuard fence, RecoveryContext context) {
+    static void check(Store store, LeaderGuard leaderGuard, RecoveryContext context) {
         Key<Migration> key = Migration.key(context.spec().name());
         Versioned<Migration> stored = store.get(key).orElse(null);
         if (stored == null || stored.value().phase() != Migration.Phase.PGBATON) {
@@ -47,7 +47,7 @@ final class GuardWatch {
             List<Change<?>> changes = new ArrayList<>(keys.guard());
             // Fails if the cluster has returned to Patroni in the meantime.
             changes.add(Change.replace(key, stored, migration));
-            if (store.commit(fence, changes).isPresent()) {
+            if (store.commit(leaderGuard, changes).isPresent()) {
                 LOG.warnf("restored the guard in Patroni's keys cluster=%s", context.spec().name());
             }
         }

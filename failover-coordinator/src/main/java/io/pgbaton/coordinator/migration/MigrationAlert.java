@@ -22,10 +22,10 @@ final class MigrationAlert {
     private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    MigrationAlert(LongSupplier nanos) {
-        this.timers = new Timers(nanos);
+    MigrationAlert(LongSupplier nanoTime) {
+        this.timers = new Timers(nanoTime);
     }
 
     /**

@@ -49,7 +49,7 @@ final class MigrationRound {
 
     private final DeciderContext decider;
     private final RecoveryContext streaming;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PatroniAgents agents;
     private final Migration migration;
     private final Topology topology;
@@ -66,14 +66,14 @@ final class MigrationRound {
     MigrationRound(
             DeciderContext decider,
             RecoveryContext streaming,
-            JournalStore book,
+            JournalStore journalStore,
             PatroniAgents agents) {
         this.decider = decider;
         this.streaming = streaming;
-        this.book = book;
+        this.journalStore = journalStore;
         this.agents = agents;
-        this.migration = book.migration().current().orElseThrow();
-        this.topology = book.topology().orElseThrow();
+        this.migration = journalStore.migration().current().orElseThrow();
+        this.topology = journalStore.topology().orElseThrow();
         this.patroni = patroniOf(migration);
         this.keys = new PatroniKeys(decider.store(), patroni);
         this.stored = ClusterSnapshot.read(decider.store(), decider.cluster());
@@ -81,10 +81,10 @@ final class MigrationRound {
                 Collections.max(
                         List.of(
                                 migration.origin().unusedEpoch(),
-                                book.highestPossiblePromise().epoch().next()));
+                                journalStore.highestPossiblePromise().epoch().next()));
         this.nodes =
                 new MigrationNodes(
-                        streaming.access(new Promise(nextEpoch, book.token())),
+                        streaming.access(new Promise(nextEpoch, journalStore.token())),
                         keys,
                         migration.origin().configFiles().keySet());
     }
@@ -166,7 +166,7 @@ final class MigrationRound {
 
     private void perform(MigrationPlan.Step step, MigrationState state) throws NodeException {
         Migration next = migration.withStatus(step.text());
-        MigrationStore store = book.migration();
+        MigrationStore store = journalStore.migration();
         switch (step.action()) {
             case PAUSE -> store.write(next.inPhase(Migration.Phase.PAUSED), keys.pause());
             case GUARD -> store.write(next.inPhase(Migration.Phase.GUARDED), keys.guard());
@@ -200,7 +200,7 @@ final class MigrationRound {
                 tryOnEach(
                         state.names(node -> node.up() && node.role() == Role.OTHER_STANDBY),
                         nodes::prepareForPatroni);
-        book.migration()
+        journalStore.migration()
                 .write(
                         next.inPhase(Migration.Phase.PAUSED)
                                 .withUsedEpoch(nextEpoch)
@@ -239,13 +239,13 @@ final class MigrationRound {
                 }
                 QuorumRule rule = SyncSettings.adoptedRule(found.rule(), nextEpoch, keys.state());
                 Outcome outcome =
-                        new Adoption(streaming, book)
+                        new Adoption(streaming, journalStore)
                                 .adoptFromPatroni(
                                         new AdoptionPlan.Feasible(
                                                 rule, found.timeline(), List.of(), List.of()),
                                         "migrated from Patroni by " + migration.author(),
                                         adopted ->
-                                                book.migration()
+                                                journalStore.migration()
                                                         .adopt(
                                                                 next,
                                                                 adopted,
@@ -281,14 +281,14 @@ final class MigrationRound {
         Set<String> following =
                 StreamingStandbys.of(streaming.spec(), topology, decider.evidence().snapshot());
         RuleChange change =
-                new RuleChange(streaming.access(new Promise(topology.epoch(), book.token())), book);
+                new RuleChange(streaming.access(new Promise(topology.epoch(), journalStore.token())), journalStore);
         if (!following.containsAll(narrow.voters())
                 || !change.changeTo(
                         topology, narrow, "migration to Patroni by " + migration.author())) {
             report("waiting for " + String.join(", ", narrow.voters()) + " to catch up");
             return;
         }
-        book.migration()
+        journalStore.migration()
                 .release(
                         next,
                         keys.state().members().values().stream().map(PatroniMember::node).toList(),
@@ -297,7 +297,7 @@ final class MigrationRound {
                                 topology.primary(),
                                 narrow.synchronous() ? narrow.voters() : List.of()),
                         decider.clock().instant());
-        book.topology().ifPresent(streaming::publishTopology);
+        journalStore.topology().ifPresent(streaming::publishTopology);
     }
 
     private void reportRefusal(Map<String, String> reasons) {
@@ -310,7 +310,7 @@ final class MigrationRound {
 
     private void report(String status) {
         if (!status.equals(migration.status())) {
-            book.migration().write(migration.withStatus(status), List.of());
+            journalStore.migration().write(migration.withStatus(status), List.of());
         }
     }
 }

@@ -36,11 +36,11 @@ public final class Migrations implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     /** The time between rounds while no manager would replace a failed primary. */
-    private static final Duration URGENT = Duration.ofMillis(150);
+    private static final Duration URGENT_POLL = Duration.ofMillis(150);
 
     private final DeciderContext decider;
-    private final LeaderGuard fence;
-    private final JournalStore book;
+    private final LeaderGuard leaderGuard;
+    private final JournalStore journalStore;
     private final Function<ClusterSpec, RecoveryContext> contexts;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final PatroniAgents agents;
@@ -53,13 +53,13 @@ public final class Migrations implements AutoCloseable {
      */
     public Migrations(
             DeciderContext decider,
-            LeaderGuard fence,
-            JournalStore book,
+            LeaderGuard leaderGuard,
+            JournalStore journalStore,
             Function<ClusterSpec, RecoveryContext> contexts) {
         this.decider = decider;
         this.agents = new PatroniAgents(tasks, decider.programs());
-        this.fence = fence;
-        this.book = book;
+        this.leaderGuard = leaderGuard;
+        this.journalStore = journalStore;
         this.contexts = contexts;
     }
 
@@ -71,9 +71,9 @@ public final class Migrations implements AutoCloseable {
      * @return whether the engine of this cluster file may run a round now
      */
     public boolean advance(ClusterSpec spec, boolean healthy) {
-        if (book.topology().isEmpty()
+        if (journalStore.topology().isEmpty()
                 || (spec.engine() == ClusterSpec.Engine.STREAMING
-                        && book.migration().current().isEmpty())) {
+                        && journalStore.migration().current().isEmpty())) {
             return true;
         }
         tasks.runInBackground("migration request", POLL, this::checkRequest);
@@ -81,10 +81,10 @@ public final class Migrations implements AutoCloseable {
             tasks.runInBackground(
                     "patroni guard",
                     POLL,
-                    () -> GuardWatch.check(decider.store(), fence, contexts.apply(spec)));
+                    () -> GuardWatch.check(decider.store(), leaderGuard, contexts.apply(spec)));
         }
         Optional.ofNullable(checked.poll()).ifPresent(this::answer);
-        Migration migration = book.migration().current().orElse(null);
+        Migration migration = journalStore.migration().current().orElse(null);
         if (migration == null) {
             return true;
         }
@@ -96,7 +96,7 @@ public final class Migrations implements AutoCloseable {
             runRound(spec, migration);
         }
         // The cached cluster file lags behind the transaction that changes the engine.
-        return book.migration()
+        return journalStore.migration()
                 .current()
                 .map(Migration::phase)
                 .filter(
@@ -114,8 +114,8 @@ public final class Migrations implements AutoCloseable {
     }
 
     private void answer(MigrationPreflight.Result result) {
-        book.load();
-        MigrationStore store = book.migration();
+        journalStore.load();
+        MigrationStore store = journalStore.migration();
         MigrationRequest request = result.request();
         if (!store.request().equals(Optional.of(request))
                 || store.current().map(Migration::phase).orElse(Migration.Phase.PATRONI)
@@ -126,11 +126,11 @@ public final class Migrations implements AutoCloseable {
             store.answer(request.answered(result.report()));
             return;
         }
-        Requester by = Requester.selfDeclared(request.author(), null);
+        Requester requester = Requester.selfDeclared(request.author(), null);
         OperationRecord record =
                 OperationRecord.of(
                         OperationType.MIGRATE,
-                        by,
+                        requester,
                         decider.clock().instant(),
                         request.target() == ClusterSpec.Engine.PATRONI
                                 ? "migration to Patroni started"
@@ -138,13 +138,13 @@ public final class Migrations implements AutoCloseable {
         store.accept(
                 request.answered(result.report()),
                 result.next(),
-                new AuditLog(decider.store(), decider.cluster()).changesToAdd(record, by));
+                new AuditLog(decider.store(), decider.cluster()).changesToAdd(record, requester));
     }
 
     private void runRound(ClusterSpec spec, Migration before) {
         // Set first, so that a round that throws cannot keep the engine from running.
         timers.postpone(this, POLL);
-        book.load();
+        journalStore.load();
         RecoveryContext streaming =
                 contexts.apply(
                         spec.engine() == ClusterSpec.Engine.STREAMING
@@ -153,21 +153,21 @@ public final class Migrations implements AutoCloseable {
         Set<String> stopping = agents.stopping();
         MigrationState state = null;
         try {
-            MigrationRound round = new MigrationRound(decider, streaming, book, agents);
+            MigrationRound round = new MigrationRound(decider, streaming, journalStore, agents);
             state = round.observe(spec);
             if (Collections.disjoint(stopping, state.names(MigrationState.Node::up))) {
                 round.advance(state);
             }
         } finally {
-            alert.update(streaming, book.migration().current().orElse(before), state);
+            alert.update(streaming, journalStore.migration().current().orElse(before), state);
         }
-        Migration after = book.migration().current().orElseThrow();
+        Migration after = journalStore.migration().current().orElseThrow();
         if (!after.equals(before)) {
             LOG.infof(
                     "migration cluster=%s phase=%s finished=%s status=%s",
                     decider.cluster(), after.phase(), after.finished(), after.status());
         }
-        timers.postpone(this, after.phase().failsOver() ? POLL : URGENT);
+        timers.postpone(this, after.phase().failsOver() ? POLL : URGENT_POLL);
     }
 
     @Override

@@ -26,7 +26,7 @@ final class PatroniAgents {
     private static final int CONNECT_MILLIS = 500;
 
     /** The time that an agent gets to start or stop before its command is repeated. */
-    private static final Duration REPEAT = Duration.ofSeconds(10);
+    private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(10);
 
     private final BackgroundTasks tasks;
     private final PermittedPrograms permitted;
@@ -103,7 +103,7 @@ final class PatroniAgents {
         String task = verb + " " + node.name();
         tasks.runInBackground(
                 task,
-                REPEAT,
+                REPEAT_INTERVAL,
                 () -> {
                     if (verb.equals("stop")) {
                         stopping.add(node.name());

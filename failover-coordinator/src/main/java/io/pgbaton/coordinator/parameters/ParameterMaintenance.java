@@ -26,18 +26,18 @@ import java.util.function.Supplier;
  */
 public final class ParameterMaintenance {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(5);
-    private static final Duration LONGEST = Duration.ofSeconds(45);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(45);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final BackgroundTasks tasks;
     private final AtomicReference<Optional<ParameterReport>> finished =
             new AtomicReference<>(Optional.empty());
 
     private final Supplier<Optional<ClusterView>> views;
-    private final Backoff pauses = new Backoff(SHORTEST, LONGEST);
-    private final Timers since = new Timers(System::nanoTime);
+    private final Backoff pauses = new Backoff(MIN_INTERVAL, MAX_INTERVAL);
+    private final Timers timers = new Timers(System::nanoTime);
     private volatile Pass last = new Pass(-1, Optional.empty());
 
     /** The result of a pass, with the revision of the cluster's state when it began. */
@@ -45,12 +45,12 @@ public final class ParameterMaintenance {
 
     public ParameterMaintenance(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             BackgroundTasks tasks,
             Supplier<Optional<ClusterView>> views) {
         this.views = views;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.tasks = tasks;
     }
 
@@ -60,15 +60,15 @@ public final class ParameterMaintenance {
      */
     public void maintain(Promise promise) {
         finished.getAndSet(Optional.empty()).ifPresent(this::publish);
-        if (context.spec().parameters().isEmpty() && book.notices().parameters().isEmpty()) {
+        if (context.spec().parameters().isEmpty() && journalStore.notices().parameters().isEmpty()) {
             return;
         }
         long revision = views.get().map(ClusterView::revision).orElse(0L);
-        if (revision == last.revision() && !since.isDue(this)) {
+        if (revision == last.revision() && !timers.isDue(this)) {
             return;
         }
         boolean onHold =
-                book.requests()
+                journalStore.requests()
                         .holdInForce(context.clock().instant())
                         .filter(hold -> hold.kind() == Hold.Kind.OPERATOR)
                         .isPresent();
@@ -76,7 +76,7 @@ public final class ParameterMaintenance {
         NodeAccess access = context.access(promise).whileWanted(tasks::shouldContinue);
         tasks.runInBackground(
                 "parameters",
-                SHORTEST,
+                MIN_INTERVAL,
                 () -> record(new Pass(revision, new ParameterSync(access, onHold).run())));
     }
 
@@ -84,7 +84,7 @@ public final class ParameterMaintenance {
         if (!pass.equals(last) || pass.report().isEmpty()) {
             pauses.reset();
         }
-        since.postpone(this, pauses.next());
+        timers.postpone(this, pauses.next());
         last = pass;
         finished.set(pass.report());
     }
@@ -104,8 +104,8 @@ public final class ParameterMaintenance {
         } else {
             alert.raise(Severity.WARNING, String.join("; ", drift));
         }
-        if (!wanted.equals(book.notices().parameters())) {
-            book.notices().parameters(wanted.orElse(null));
+        if (!wanted.equals(journalStore.notices().parameters())) {
+            journalStore.notices().parameters(wanted.orElse(null));
         }
     }
 }

@@ -40,13 +40,13 @@ public record LeaderDeparture(Journal.Kind kind, String reason) {
         if (judgement.verdict().convicts()) {
             return failover(judgement.verdict().label() + ": " + judgement.reason());
         }
-        Optional<NodeState> said = evidence.state(primary);
-        if (patroni.leader() == null && said.filter(NodeState::inRecovery).isPresent()) {
+        Optional<NodeState> reported = evidence.state(primary);
+        if (patroni.leader() == null && reported.filter(NodeState::inRecovery).isPresent()) {
             return failover(
                     primary + " is no longer Patroni's leader, and there is no new leader yet");
         }
         boolean promotedAnew =
-                said.filter(state -> !state.inRecovery())
+                reported.filter(state -> !state.inRecovery())
                         .map(NodeState::timeline)
                         .filter(timeline -> timeline > topology.timeline())
                         .isPresent();

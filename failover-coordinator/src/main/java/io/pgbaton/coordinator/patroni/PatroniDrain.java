@@ -46,11 +46,11 @@ final class PatroniDrain {
     }
 
     /** Waits until the pools are paused, so that the switchover may be requested from Patroni. */
-    void await(PoolPauses.PauseWatch look, Epoch epoch, NodeAddress leader)
+    void await(PoolPauses.PauseWatch pauseWatch, Epoch epoch, NodeAddress leader)
             throws SwitchoverAborted {
 
         Set<String> missing =
-                look.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(plan.pause()));
+                pauseWatch.awaitOrListUnpaused(context.spec(), epoch, Deadline.after(plan.pause()));
         // The lease may have expired during the wait (I1).
         context.guard().check(context.timing().step());
         if (missing.isEmpty() || (plan.terminate() && areQueuingClients(missing))) {

@@ -64,11 +64,11 @@ public final class PatroniEngine implements Engine {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PatroniFeed patroni;
     private final WriteProof proof;
     private final LastRoleChange lastRoleChange;
-    private final RoundReporter news;
+    private final RoundReporter reporter;
     private final Refusals refusals;
     private final PatroniMaintenance maintenance;
     private final PatroniRecovery recovery;
@@ -86,39 +86,39 @@ public final class PatroniEngine implements Engine {
     private String refused = "";
 
     public PatroniEngine(
-            DeciderContext decider, RecoveryContext context, JournalStore book, Lease lease) {
-        this(decider, context, book, lease, System::nanoTime);
+            DeciderContext decider, RecoveryContext context, JournalStore journalStore, Lease lease) {
+        this(decider, context, journalStore, lease, System::nanoTime);
     }
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public PatroniEngine(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             Lease lease,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         Patroni declared = Objects.requireNonNull(context.spec().patroni());
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.patroni = new PatroniFeed(decider.store(), declared, decider.evidence()::wake);
         this.proof = new WriteProof(decider.dialer(), context.spec().credentials().monitor());
-        this.lastRoleChange = new LastRoleChange(nanos);
-        this.news = new RoundReporter(decider, context, book, lease, nanos);
-        this.refusals = new Refusals(context, book);
+        this.lastRoleChange = new LastRoleChange(nanoTime);
+        this.reporter = new RoundReporter(decider, context, journalStore, lease, nanoTime);
+        this.refusals = new Refusals(context, journalStore);
         PatroniApi api = new PatroniHttp(declared.tls());
         this.maintenance =
                 new PatroniMaintenance(
                         context,
-                        book,
-                        new MisroutedPoolAlert(decider.cached(), context, nanos),
-                        new PatroniReadiness(context, api, nanos),
-                        nanos);
-        this.recovery = new PatroniRecovery(context, book, patroni, proof);
-        this.switchovers = new PatroniSwitchovers(decider, context, book, api, declared, nanos);
-        this.unproven = new UnprovenLeaderAlert(context, nanos);
+                        journalStore,
+                        new MisroutedPoolAlert(decider.cached(), context, nanoTime),
+                        new PatroniReadiness(context, api, nanoTime),
+                        nanoTime);
+        this.recovery = new PatroniRecovery(context, journalStore, patroni, proof);
+        this.switchovers = new PatroniSwitchovers(decider, context, journalStore, api, declared, nanoTime);
+        this.unproven = new UnprovenLeaderAlert(context, nanoTime);
     }
 
     @Override
@@ -182,7 +182,7 @@ public final class PatroniEngine implements Engine {
                         timeline,
                         context.clock().instant(),
                         "adopted by `pgbaton apply`, managed by Patroni");
-        book.adopt(first);
+        journalStore.adopt(first);
         refusals.clear();
         context.publishTopology(first);
         proof.close();
@@ -223,7 +223,7 @@ public final class PatroniEngine implements Engine {
     private void judge(Topology topology) {
         Evidence evidence = lastRoleChange.withoutObsolete(decider.evidence().snapshot());
         Judgement judgement = Judge.judge(spec(), topology, evidence);
-        news.publishVerdict(topology, judgement);
+        reporter.publishVerdict(topology, judgement);
         Optional<PatroniState> state = patroni.currentState();
         if (state.isEmpty()) {
             return;
@@ -237,9 +237,9 @@ public final class PatroniEngine implements Engine {
         }
         unproven.clear();
         switchovers.handleRequest(topology, state.get(), judgement, evidence);
-        if (book.openJournal().isEmpty()) {
+        if (journalStore.openJournal().isEmpty()) {
             maintenance.runRound(topology, state.get(), evidence, patroni.accessError());
-            news.alertOnFindings(
+            reporter.alertOnFindings(
                     topology,
                     judgement,
                     evidence,
@@ -251,7 +251,7 @@ public final class PatroniEngine implements Engine {
             if (calm) {
                 // Patroni chooses the synchronous standbys itself, and replaces one that is
                 // lost.
-                news.updateOutlook(
+                reporter.updateOutlook(
                         topology,
                         evidence,
                         Set.of(),
@@ -264,7 +264,7 @@ public final class PatroniEngine implements Engine {
 
     private void begin(Topology topology, LeaderDeparture departure) {
         Journal planned =
-                book.succession()
+                journalStore.succession()
                         .plan(
                                 departure.kind(),
                                 topology.primary(),
@@ -277,19 +277,19 @@ public final class PatroniEngine implements Engine {
         LOG.infof(
                 "Patroni leader change detected from=%s reason=%s",
                 topology.primary(), departure.reason());
-        Journal open = book.succession().begin(revoking, List.of());
+        Journal open = journalStore.succession().begin(revoking, List.of());
         context.tellStarted(open, false);
         resume(open);
     }
 
     private void resume(Journal open) {
-        boolean foreign = open.token() != book.token();
-        Journal journal = switchovers.recordRefusal(book.takeOver(open));
+        boolean foreign = open.token() != journalStore.token();
+        Journal journal = switchovers.recordRefusal(journalStore.takeOver(open));
         if (foreign) {
             context.tellStarted(journal, true);
         }
         Topology before =
-                book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+                journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
         PatroniRecovery.Found found =
                 recovery.awaitLeaderAndSeal(
                         journal,
@@ -303,7 +303,7 @@ public final class PatroniEngine implements Engine {
                             why, patroni.currentState().filter(PatroniState::paused).isPresent());
             case PatroniRecovery.Found.Leader(Topology next) -> {
                 lastRoleChange.recordSeal(before.primary(), next.primary());
-                news.clearSuspicion();
+                reporter.clearSuspicion();
                 refusals.clear();
                 unproven.clear();
                 proof.close();
@@ -337,7 +337,7 @@ public final class PatroniEngine implements Engine {
 
     @Override
     public void close() {
-        news.close();
+        reporter.close();
         patroni.close();
         proof.close();
     }

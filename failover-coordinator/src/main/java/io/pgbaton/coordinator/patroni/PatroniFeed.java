@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PatroniFeed implements AutoCloseable {
 
-    private static final Duration LIST_EVERY = Duration.ofSeconds(2);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(2);
 
     private final String prefix;
-    private final EtcdCache replica;
+    private final EtcdCache cache;
     private final AtomicInteger changes = new AtomicInteger();
     private @Nullable State state;
 
@@ -35,11 +35,11 @@ public final class PatroniFeed implements AutoCloseable {
      */
     public PatroniFeed(Store store, Patroni patroni, Runnable onChange) {
         this.prefix = patroni.keyPrefix();
-        this.replica =
+        this.cache =
                 new EtcdCache(
                         store,
                         prefix,
-                        news -> {
+                        batch -> {
                             changes.incrementAndGet();
                             onChange.run();
                         });
@@ -52,15 +52,15 @@ public final class PatroniFeed implements AutoCloseable {
 
     /** Returns the current state of Patroni's keys, or empty until they have been read once. */
     public Optional<PatroniState> currentState() {
-        replica.readIfDue(LIST_EVERY);
-        if (!replica.loaded()) {
+        cache.readIfDue(RELIST_INTERVAL);
+        if (!cache.loaded()) {
             return Optional.empty();
         }
         int seen = changes.get();
         State known = state;
         if (known == null || known.changes() != seen) {
             Map<String, String> keys = new HashMap<>();
-            replica.entriesUnder(prefix)
+            cache.entriesUnder(prefix)
                     .forEach(e -> keys.put(e.path().substring(prefix.length()), e.json()));
             known = new State(seen, PatroniState.of(keys));
             state = known;
@@ -74,7 +74,7 @@ public final class PatroniFeed implements AutoCloseable {
      * does not respond at all.
      */
     public Optional<String> accessError() {
-        return Optional.ofNullable(replica.accessDenial())
+        return Optional.ofNullable(cache.accessDenial())
                 .map(
                         why ->
                                 "etcd denies pgbaton read access to Patroni's keys (%s): run etcdctl role grant-permission ROLE --prefix=true read %s"
@@ -85,7 +85,7 @@ public final class PatroniFeed implements AutoCloseable {
     public String noLeaderMessage() {
         // With Citus, a group number follows the prefix (patroni/dcs/__init__.py, client_path).
         boolean groups =
-                replica.entriesUnder(prefix).stream()
+                cache.entriesUnder(prefix).stream()
                         .map(entry -> entry.path().substring(prefix.length()))
                         .anyMatch(path -> path.matches("[0-9]+/.*"));
         return groups
@@ -97,6 +97,6 @@ public final class PatroniFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        replica.close();
+        cache.close();
     }
 }

@@ -29,21 +29,21 @@ public final class PatroniHttp implements PatroniApi {
      * The timeout of a switchover request. Patroni responds once there is a new leader, at the
      * latest after its {@code ttl}.
      */
-    private static final Duration ANSWER = Duration.ofSeconds(45);
+    private static final Duration SWITCHOVER_TIMEOUT = Duration.ofSeconds(45);
 
-    private static final int LONGEST = 300;
+    private static final int MAX_LENGTH = 300;
 
     private final TlsFiles tls;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** Creates the client without opening a connection. */
     public PatroniHttp(TlsFiles tls) {
-        this(tls, ANSWER);
+        this(tls, SWITCHOVER_TIMEOUT);
     }
 
-    PatroniHttp(TlsFiles tls, Duration patience) {
+    PatroniHttp(TlsFiles tls, Duration timeout) {
         this.tls = tls;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class PatroniHttp implements PatroniApi {
                     http.send(
                                     api.withPath("/switchover"),
                                     request -> request(request, authorization, wish),
-                                    patience)
+                                    timeout)
                             .get());
         } catch (UnusablePasswordFile | UnusablePem e) {
             return new Answer.Refused(String.valueOf(e.getMessage()));
@@ -107,21 +107,21 @@ public final class PatroniHttp implements PatroniApi {
                                     .formatted(api));
             case SSLHandshakeException untrusted -> {
                 String flaw = CertificateFlaw.describe(untrusted);
-                String told = flaw == null ? "is not trusted (" + untrusted + ")" : flaw;
+                String reported = flaw == null ? "is not trusted (" + untrusted + ")" : flaw;
                 yield new Answer.Refused(
                         "Patroni's API at %s %s: correct spec.patroni.authority, or spec.patroni.certificate and key, in the cluster file"
-                                .formatted(api, told));
+                                .formatted(api, reported));
             }
             default -> new Answer.Unknown(api + " did not respond: " + failure);
         };
     }
 
     private static Answer answer(ServerAddress api, HttpResponse<byte[]> response) {
-        String said =
+        String output =
                 new String(response.body(), StandardCharsets.UTF_8)
                         .strip()
                         .replaceAll("\\p{Cntrl}+", " ");
-        String shown = said.length() > LONGEST ? said.substring(0, LONGEST) + "..." : said;
+        String shown = output.length() > MAX_LENGTH ? output.substring(0, MAX_LENGTH) + "..." : output;
         return switch (response.statusCode()) {
             case 200, 202 -> new Answer.Taken();
             case 401 ->
@@ -131,7 +131,7 @@ public final class PatroniHttp implements PatroniApi {
             case 403 ->
                     new Answer.Refused(
                             "Patroni's API at %s denies access to this host (%s): %s"
-                                    .formatted(api, shown, forbiddenHint(said)));
+                                    .formatted(api, shown, forbiddenHint(output)));
             case 503 -> new Answer.Unknown("Patroni: " + shown);
             default -> new Answer.Refused("Patroni (" + response.statusCode() + "): " + shown);
         };
@@ -141,8 +141,8 @@ public final class PatroniHttp implements PatroniApi {
      * Returns the remedy for HTTP 403, for which Patroni has two causes: the client certificate and
      * the allowlist (patroni/api.py, check_access).
      */
-    private static String forbiddenHint(String said) {
-        return said.contains("certificate")
+    private static String forbiddenHint(String output) {
+        return output.contains("certificate")
                 ? "set spec.patroni.certificate and key in the cluster file"
                 : "add the coordinators' addresses to restapi.allowlist in Patroni's configuration";
     }

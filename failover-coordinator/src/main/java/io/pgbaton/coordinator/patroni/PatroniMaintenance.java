@@ -29,28 +29,28 @@ final class PatroniMaintenance {
      * How long a synchronous standby may be missing before the alert is raised. Patroni normally
      * names another within this time, as it does after each failover.
      */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final MisroutedPoolAlert pools;
     private final PatroniReadiness readiness;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     PatroniMaintenance(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             MisroutedPoolAlert pools,
             PatroniReadiness readiness,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pools = pools;
         this.readiness = readiness;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -65,7 +65,7 @@ final class PatroniMaintenance {
         readiness.checkAsync(topology, patroni, unread);
         patroni.rule(topology.epoch(), topology.primary())
                 .filter(rule -> !rule.equals(topology.rule()))
-                .ifPresent(rule -> book.write(topology.withRule(rule, topology.why())));
+                .ifPresent(rule -> journalStore.write(topology.withRule(rule, topology.why())));
         alertIfDegraded(topology, patroni);
         for (ClusterSpec.Node node : context.spec().nodes()) {
             boolean stray =
@@ -93,10 +93,10 @@ final class PatroniMaintenance {
     private void alertIfDegraded(Topology topology, PatroniState patroni) {
         Alert degraded = Alert.ofCluster(context, AlertKind.DEGRADED);
         boolean alone = patroni.synchronous() && !patroni.strict() && patroni.sync().isEmpty();
-        Duration lasts = since.track(this, alone ? topology.epoch() : null);
+        Duration lasts = timers.track(this, alone ? topology.epoch() : null);
         if (!alone) {
             degraded.clear();
-        } else if (lasts.compareTo(PATIENCE) >= 0) {
+        } else if (lasts.compareTo(TIMEOUT) >= 0) {
             degraded.raise(
                     Severity.CRITICAL,
                     "synchronous_mode is on, but Patroni has no synchronous standby: new commits exist only on "
@@ -119,7 +119,7 @@ final class PatroniMaintenance {
                 .forEach(nodes::add);
         nodes.sort((one, other) -> one.name().compareTo(other.name()));
         if (!nodes.equals(context.spec().nodes())) {
-            book.writeMembers(nodes);
+            journalStore.writeMembers(nodes);
         }
     }
 

@@ -35,7 +35,7 @@ public record PatroniPreflight(
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
 
-    private static final Set<String> LASTING = Set.of("hold", "patroni");
+    private static final Set<String> PERMANENT_CHECKS = Set.of("hold", "patroni");
 
     /**
      * Runs the checks and returns their report.
@@ -78,7 +78,7 @@ public record PatroniPreflight(
      */
     boolean mayPassSoon(SwitchoverReport report, @Nullable String wanted) {
         return !report.failedChecks().isEmpty()
-                && report.failedChecks().stream().map(Check::name).noneMatch(LASTING::contains)
+                && report.failedChecks().stream().map(Check::name).noneMatch(PERMANENT_CHECKS::contains)
                 && (wanted == null || others().contains(wanted));
     }
 

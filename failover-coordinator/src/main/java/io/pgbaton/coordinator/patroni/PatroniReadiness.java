@@ -50,26 +50,26 @@ final class PatroniReadiness {
      * How long a problem must persist before the alert is raised. A reload, or a pause of Patroni
      * for one command, ends within this time.
      */
-    static final Duration LASTING = Duration.ofSeconds(15);
+    static final Duration MIN_DURATION = Duration.ofSeconds(15);
 
-    private static final Duration EVERY = Duration.ofSeconds(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration INTERVAL = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final RecoveryContext context;
     private final PatroniApi api;
-    private final Timers since;
+    private final Timers timers;
     private final Alert alert;
     private final RecentUsage usage;
     private volatile List<ReadinessFinding> servers = List.of();
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    PatroniReadiness(RecoveryContext context, PatroniApi api, LongSupplier nanos) {
+    PatroniReadiness(RecoveryContext context, PatroniApi api, LongSupplier nanoTime) {
         this.context = context;
         this.api = api;
-        this.usage = new RecentUsage(context.dialer(), context.spec(), nanos);
-        this.since = new Timers(nanos);
+        this.usage = new RecentUsage(context.dialer(), context.spec(), nanoTime);
+        this.timers = new Timers(nanoTime);
         this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
     }
 
@@ -80,7 +80,7 @@ final class PatroniReadiness {
      *     the pools would not be rerouted after a failover
      */
     void checkAsync(Topology topology, PatroniState patroni, Optional<String> unread) {
-        if (since.claimIfDue(this, EVERY)) {
+        if (timers.claimIfDue(this, INTERVAL)) {
             Thread.ofVirtual()
                     .name("patroni-readiness")
                     .start(() -> queryMembers(patroni, topology.primary()));
@@ -89,10 +89,10 @@ final class PatroniReadiness {
                 new ArrayList<>(PatroniFitness.of(context.spec(), topology.primary(), patroni));
         found.addAll(servers);
         unread.ifPresent(why -> found.add(ReadinessFinding.unfit(ReadinessFinding.CLUSTER, why)));
-        Duration lasts = since.track(this, found.isEmpty() ? null : true);
+        Duration lasts = timers.track(this, found.isEmpty() ? null : true);
         if (found.isEmpty()) {
             alert.clear();
-        } else if (lasts.compareTo(LASTING) >= 0) {
+        } else if (lasts.compareTo(MIN_DURATION) >= 0) {
             Readiness readiness = new Readiness(found);
             alert.raise(
                     readiness.isCritical() ? Severity.CRITICAL : Severity.WARNING,
@@ -107,20 +107,20 @@ final class PatroniReadiness {
     private void queryMembers(PatroniState patroni, String primary) {
         Map<String, List<ReadinessFinding>> found = new TreeMap<>();
         Map<String, NodeProfile> profiles = new TreeMap<>();
-        ProfileReader reader = new ProfileReader(PATIENCE);
+        ProfileReader reader = new ProfileReader(TIMEOUT);
         ClusterSpec spec = context.spec();
         Login login = Login.readOnly(spec.credentials().monitor(), ControlSession.DATABASE);
         for (ClusterSpec.Node node : spec.nodes()) {
-            try (Session session = context.dialer().connect(node.address(), login, PATIENCE)) {
-                ServerSettings settings = new SettingsReader(PATIENCE).read(session);
-                WalRetention wal = new WalRetentionReader(PATIENCE).read(session);
-                Headroom headroom = new HeadroomReader(PATIENCE).read(session);
+            try (Session session = context.dialer().connect(node.address(), login, TIMEOUT)) {
+                ServerSettings settings = new SettingsReader(TIMEOUT).read(session);
+                WalRetention wal = new WalRetentionReader(TIMEOUT).read(session);
+                Headroom headroom = new HeadroomReader(TIMEOUT).read(session);
                 List<ReadinessFinding> own =
                         new ArrayList<>(
                                 Readiness.ofServer(spec, node.name(), settings, wal, headroom));
                 found.put(node.name(), own);
                 if (node.name().equals(primary)) {
-                    AsynchronousSubscription.read(session, PATIENCE)
+                    AsynchronousSubscription.read(session, TIMEOUT)
                             .forEach(one -> own.add(ReadinessFinding.weak(primary, one.message())));
                 }
                 reader.begin(session);

@@ -30,7 +30,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class PatroniRecovery {
 
-    private static final Duration LOOK = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /** The result of a check for Patroni's leader. */
     public sealed interface Found {
@@ -47,20 +47,20 @@ public final class PatroniRecovery {
     }
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PatroniFeed patroni;
     private final WriteProof proof;
 
     public PatroniRecovery(
-            RecoveryContext context, JournalStore book, PatroniFeed patroni, WriteProof proof) {
+            RecoveryContext context, JournalStore journalStore, PatroniFeed patroni, WriteProof proof) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.patroni = patroni;
         this.proof = proof;
     }
 
     /**
-     * Polls for a verified leader for at most {@code patience}, and seals the epoch if there is
+     * Polls for a verified leader for at most {@code timeout}, and seals the epoch if there is
      * one.
      *
      * @param settled whether to re-adopt the old primary if it is still the leader: it has not been
@@ -70,11 +70,11 @@ public final class PatroniRecovery {
             Journal open,
             Topology before,
             StepTimes times,
-            Duration patience,
+            Duration timeout,
             BooleanSupplier settled) {
-        return Wait.every(LOOK)
+        return Wait.every(POLL_INTERVAL)
                 .until(
-                        patience,
+                        timeout,
                         () -> look(open, before, times, settled),
                         Found.Leader.class::isInstance);
     }
@@ -139,11 +139,11 @@ public final class PatroniRecovery {
         }
         times.recordStepEnd("lead", leader + " accepts writes on timeline " + timeline);
         Topology next = Sealing.topology(context, rule, timeline, why(open, stays));
-        Journal told = times.addTo(open);
+        Journal reported = times.addTo(open);
         if (stays) {
-            book.seal(
+            journalStore.seal(
                     next,
-                    told.withPhase(RecoveryPhase.READOPTING).withPhase(RecoveryPhase.DONE),
+                    reported.withPhase(RecoveryPhase.READOPTING).withPhase(RecoveryPhase.DONE),
                     EpochRecord.Outcome.READOPTED,
                     null);
             context.publishTopology(next);
@@ -153,10 +153,10 @@ public final class PatroniRecovery {
         }
         Fork fork = new Fork(before.timeline(), Lsn.parse("0/0"), null);
         Journal done =
-                told.withCandidate(new Journal.Candidate(leader, rule, fork), Map.of())
+                reported.withCandidate(new Journal.Candidate(leader, rule, fork), Map.of())
                         .withPhase(RecoveryPhase.SEALING)
                         .withPhase(RecoveryPhase.DONE);
-        book.seal(next, done, EpochRecord.Outcome.SEALED, null);
+        journalStore.seal(next, done, EpochRecord.Outcome.SEALED, null);
         Sealing.publish(context, next, done, times.millis(), toRejoin(open), next.since());
         return new Found.Leader(next);
     }

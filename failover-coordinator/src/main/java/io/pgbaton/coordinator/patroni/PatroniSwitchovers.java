@@ -39,12 +39,12 @@ final class PatroniSwitchovers {
      * Runs the request to Patroni outside the decider's thread, because Patroni responds only when
      * the switchover has ended.
      */
-    private static final Executor BESIDE =
+    private static final Executor BACKGROUND =
             task -> Thread.ofVirtual().name("patroni-switchover").start(task);
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PatroniApi api;
     private final Patroni declared;
     private final PoolPauses pauses;
@@ -56,19 +56,19 @@ final class PatroniSwitchovers {
     PatroniSwitchovers(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             PatroniApi api,
             Patroni declared,
-            LongSupplier nanos) {
-        this.disturbance = new DisturbanceWait(nanos);
+            LongSupplier nanoTime) {
+        this.disturbance = new DisturbanceWait(nanoTime);
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.api = api;
         this.declared = declared;
         this.pauses =
                 new PoolPauses(decider.store(), decider.cluster(), decider.pools()::outOfService);
-        this.answers = new SwitchoverAnswers(context, book);
+        this.answers = new SwitchoverAnswers(context, journalStore);
     }
 
     /**
@@ -85,7 +85,7 @@ final class PatroniSwitchovers {
      */
     void handleRequest(
             Topology topology, PatroniState patroni, Judgement judgement, Evidence evidence) {
-        Optional<SwitchoverRequest> request = book.requests().switchover();
+        Optional<SwitchoverRequest> request = journalStore.requests().switchover();
         if (request.isEmpty() || request.get().hasEnded()) {
             return;
         }
@@ -99,7 +99,7 @@ final class PatroniSwitchovers {
                     "the request expired before a coordinator started it",
                     null);
         } else if (disturbance.wasOvertaken(wanted.id(), topology.epoch())) {
-            answers.refuse(wanted, topology.epoch(), DisturbanceWait.OVERTAKEN, null);
+            answers.refuse(wanted, topology.epoch(), DisturbanceWait.FAILOVER_MEANWHILE, null);
         } else if (wanted.due(now())) {
             check(wanted, topology, patroni, judgement, evidence);
         }
@@ -111,7 +111,7 @@ final class PatroniSwitchovers {
             PatroniState patroni,
             Judgement judgement,
             Evidence evidence) {
-        Hold hold = book.requests().holdInForce(now()).orElse(null);
+        Hold hold = journalStore.requests().holdInForce(now()).orElse(null);
         PatroniPreflight preflight =
                 new PatroniPreflight(
                         context.spec(),
@@ -144,26 +144,26 @@ final class PatroniSwitchovers {
         LOG.infof(
                 "starting switchover by Patroni from=%s to=%s author=%s",
                 from, to, request.author());
-        try (PoolPauses.PauseWatch look = pauses.startWatching()) {
+        try (PoolPauses.PauseWatch pauseWatch = pauses.startWatching()) {
             Journal planned =
-                    book.succession()
+                    journalStore.succession()
                             .plan(
                                     Journal.Kind.SWITCHOVER,
                                     from,
                                     "to " + to + ", requested by " + request.author(),
                                     now())
                             .withPhase(RecoveryPhase.REVOKING);
-            Journal open = book.succession().begin(planned, request, report);
+            Journal open = journalStore.succession().begin(planned, request, report);
             context.tellStarted(open, false);
             try {
-                drain.await(look, open.epoch(), leader.node().address());
+                drain.await(pauseWatch, open.epoch(), leader.node().address());
             } catch (SwitchoverAborted e) {
                 abort(open, String.valueOf(e.getMessage()));
                 return;
             }
             asked =
                     CompletableFuture.supplyAsync(
-                            () -> api.switchover(leader.api(), declared.api(), from, to), BESIDE);
+                            () -> api.switchover(leader.api(), declared.api(), from, to), BACKGROUND);
             asked.thenAccept(
                     answer ->
                             LOG.infof("Patroni's response to the switchover request: %s", answer));
@@ -176,7 +176,7 @@ final class PatroniSwitchovers {
      */
     private void abort(Journal open, String why) {
         LOG.warnf("switchover aborted epoch=%s cause=%s", open.epoch(), why);
-        book.write(open.withStep(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
+        journalStore.write(open.withStep(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)));
     }
 
     /**
@@ -186,7 +186,7 @@ final class PatroniSwitchovers {
     Journal recordRefusal(Journal open) {
         return refusal(open)
                 .map(why -> open.withStep(new Journal.Step(Journal.GIVEN_UP, now(), 0, why)))
-                .map(book::write)
+                .map(journalStore::write)
                 .orElse(open);
     }
 

@@ -18,29 +18,29 @@ final class UnprovenLeaderAlert {
      * How long clients wait before the alert is raised. After a crash of the leader, Patroni waits
      * for its {@code ttl}, usually 30 s.
      */
-    static final Duration PATIENCE = Duration.ofMinutes(1);
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Alert alert;
-    private final Timers since;
+    private final Timers timers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    UnprovenLeaderAlert(RecoveryContext context, LongSupplier nanos) {
+    UnprovenLeaderAlert(RecoveryContext context, LongSupplier nanoTime) {
         this.alert = Alert.ofCluster(context, AlertKind.LEADER_UNPROVEN);
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
      * Notes that a check found no verified leader, and raises the alert if it is due.
      *
      * @param why the reason, with the remedy
-     * @param forGood whether no leader will be elected without an operator; if so, the alert is
+     * @param permanently whether no leader will be elected without an operator; if so, the alert is
      *     raised immediately
      */
-    void recordUnproven(String why, boolean forGood) {
-        Duration lasts = since.track(this, true);
-        if (forGood || lasts.compareTo(PATIENCE) >= 0) {
+    void recordUnproven(String why, boolean permanently) {
+        Duration lasts = timers.track(this, true);
+        if (permanently || lasts.compareTo(TIMEOUT) >= 0) {
             alert.raise(
                     Severity.CRITICAL,
                     "clients are waiting for a leader that accepts writes: " + why);
@@ -49,7 +49,7 @@ final class UnprovenLeaderAlert {
 
     /** Resolves the alert, because a leader has been verified. */
     void clear() {
-        since.track(this, null);
+        timers.track(this, null);
         alert.clear();
     }
 }

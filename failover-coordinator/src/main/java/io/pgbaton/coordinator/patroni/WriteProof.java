@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteProof implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * Selects the name of the current WAL file, which contains the timeline, or null if the node is
      * in recovery or read-only.
      */
-    private static final String QUESTION =
+    private static final String QUERY =
             """
             select case when not pg_is_in_recovery()
                          and current_setting('default_transaction_read_only') = 'off'
@@ -56,7 +56,7 @@ public final class WriteProof implements AutoCloseable {
     /** Checks whether the node accepts writes. */
     public Answer check(NodeAddress node) {
         try {
-            Rows answer = open(node).query(QUESTION, PATIENCE);
+            Rows answer = open(node).query(QUERY, TIMEOUT);
             String segment = answer.single();
             if (segment == null) {
                 return new Answer.Unproven(
@@ -71,19 +71,19 @@ public final class WriteProof implements AutoCloseable {
     }
 
     private String why(NodeAddress node, NodeException failure) {
-        String said = failure.getMessage();
+        String output = failure.getMessage();
         return switch (failure.kind()) {
             case REJECTED ->
                     "%s is Patroni's leader, but rejects the login of %s: %s; correct the role, its password or pg_hba.conf"
-                            .formatted(node.node(), role.user(), said);
+                            .formatted(node.node(), role.user(), output);
 
-            case NOT_DIALLED -> said + "; correct credentials.monitor in the cluster file";
+            case NOT_DIALLED -> output + "; correct credentials.monitor in the cluster file";
             case REFUSED, RESTARTING, SILENT, BROKEN, UNIDENTIFIED ->
                     "%s is Patroni's leader, but does not respond: %s; see its log and patronictl list"
-                            .formatted(node.node(), said);
+                            .formatted(node.node(), output);
             case SQL ->
                     "%s is Patroni's leader, but the check whether it accepts writes failed: %s; see its log"
-                            .formatted(node.node(), said);
+                            .formatted(node.node(), output);
         };
     }
 
@@ -94,7 +94,7 @@ public final class WriteProof implements AutoCloseable {
         }
         close();
         Login login = Login.readOnly(role, "postgres");
-        Session fresh = dialer.connect(node, login, PATIENCE);
+        Session fresh = dialer.connect(node, login, TIMEOUT);
         session = fresh;
         asked = node;
         return fresh;

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class CrossChecks {
 
     private static final Logger LOG = Logger.getLogger(CrossChecks.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterSpec spec;
     private final NodeDialer dialer;
@@ -48,11 +48,11 @@ final class CrossChecks {
     private final RecentUsage usage;
     private final Supplier<List<PoolObserved>> pools;
 
-    CrossChecks(RecoveryContext context, LongSupplier nanos, Supplier<List<PoolObserved>> pools) {
+    CrossChecks(RecoveryContext context, LongSupplier nanoTime, Supplier<List<PoolObserved>> pools) {
         this.spec = context.spec();
         this.dialer = context.dialer();
         this.routes = context.routes();
-        this.usage = new RecentUsage(dialer, spec, nanos);
+        this.usage = new RecentUsage(dialer, spec, nanoTime);
         this.pools = pools;
     }
 
@@ -107,14 +107,14 @@ final class CrossChecks {
      * primary.
      *
      * @param nodes the nodes that have just responded
-     * @param afresh whether an operation waits for the result, so that nothing cached may be used
+     * @param fromScratch whether an operation waits for the result, so that nothing cached may be used
      */
-    Readiness findDifferences(Map<String, NodeProfile> nodes, String primary, boolean afresh) {
+    Readiness findDifferences(Map<String, NodeProfile> nodes, String primary, boolean fromScratch) {
         NodeProfile profile = nodes.get(primary);
         if (profile == null) {
-            return Readiness.GOOD;
+            return Readiness.NO_PROBLEMS;
         }
-        if (afresh) {
+        if (fromScratch) {
             usage.clear();
         }
         return new StandbyComparison(ManagedBy.PGBATON, spec, AllowedDifferences.of(spec), usage)
@@ -162,8 +162,8 @@ final class CrossChecks {
         }
         Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session =
-                dialer.connect(spec.nodeOrThrow(primary).address(), login, PATIENCE)) {
-            return new PoolClientAccess(spec, profile).read(session, PATIENCE, primary, clients);
+                dialer.connect(spec.nodeOrThrow(primary).address(), login, TIMEOUT)) {
+            return new PoolClientAccess(spec, profile).read(session, TIMEOUT, primary, clients);
         } catch (NodeException e) {
             LOG.debugf(
                     "logins of pool clients not checked node=%s cause=%s", primary, e.getMessage());

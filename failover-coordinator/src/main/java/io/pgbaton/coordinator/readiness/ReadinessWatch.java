@@ -53,29 +53,29 @@ import org.jspecify.annotations.Nullable;
 public final class ReadinessWatch {
 
     /** The interval between routine checks. */
-    private static final Duration EVERY = Duration.ofMinutes(2);
+    private static final Duration INTERVAL = Duration.ofMinutes(2);
 
-    private static final Duration WHILE_UNWELL = Duration.ofSeconds(30);
-    private static final Duration SOON = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration INTERVAL_WHILE_UNREADY = Duration.ofSeconds(30);
+    private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final String TOO_MANY = "53300";
 
     /** The number of missed checks after which a node counts as down rather than busy. */
-    private static final int GONE = 2;
+    private static final int MISSES_UNTIL_DOWN = 2;
 
     private final RecoveryContext context;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final FitnessReader reader;
 
     /** The dialer for all but the rehearsal, which must not wait while it holds a node's lock. */
     private final NodeDialer dialer;
 
-    private final CrossChecks across;
+    private final CrossChecks crossChecks;
     private final Alert alert;
     private final BooleanSupplier mayWait;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
-    private final Backoff confirmations = new Backoff(SOON, WHILE_UNWELL);
+    private final Backoff confirmations = new Backoff(CONFIRMATION_DELAY, INTERVAL_WHILE_UNREADY);
     private volatile Found last;
     private volatile @Nullable Instant checkedAt;
 
@@ -130,7 +130,7 @@ public final class ReadinessWatch {
          */
         Seen missedAgain(NodeException cause) {
             NodeFitness known = fitness;
-            if (known != null && missed >= GONE) {
+            if (known != null && missed >= MISSES_UNTIL_DOWN) {
                 known = known.asUnreachable();
             }
             return new Seen(known, tried, missed + 1, cause.kind() != NodeException.Kind.SILENT);
@@ -138,25 +138,25 @@ public final class ReadinessWatch {
     }
 
     /** Creates a watch for a standby site, which does not check the logins through the pools. */
-    public ReadinessWatch(RecoveryContext context, LongSupplier nanos) {
-        this(context, nanos, List::of, () -> false);
+    public ReadinessWatch(RecoveryContext context, LongSupplier nanoTime) {
+        this(context, nanoTime, List::of, () -> false);
     }
 
     /**
      * Creates a decider's watch. A known problem is checked even while routine logins are
      * suspended, because the forecast depends on it.
      */
-    public ReadinessWatch(RecoveryContext context, LongSupplier nanos, DeciderContext decider) {
+    public ReadinessWatch(RecoveryContext context, LongSupplier nanoTime, DeciderContext decider) {
         this(
                 context,
-                nanos,
+                nanoTime,
                 decider.pools()::fresh,
                 () -> decider.routineLogins().areSuspended() && !isFiring(decider));
     }
 
     private ReadinessWatch(
             RecoveryContext context,
-            LongSupplier nanos,
+            LongSupplier nanoTime,
             Supplier<List<PoolObserved>> pools,
             BooleanSupplier mayWait) {
         this.mayWait = mayWait;
@@ -165,13 +165,13 @@ public final class ReadinessWatch {
         this.dialer =
                 (address, login, timeout) ->
                         (wanted ? context.dialer() : limited).connect(address, login, timeout);
-        this.across = new CrossChecks(context.withDialer(dialer), nanos, pools);
+        this.crossChecks = new CrossChecks(context.withDialer(dialer), nanoTime, pools);
         this.context = context;
-        this.nanos = nanos;
-        this.reader = new FitnessReader(PATIENCE);
+        this.nanoTime = nanoTime;
+        this.reader = new FitnessReader(TIMEOUT);
         this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
         this.last =
-                new Found(Readiness.GOOD, ReplicationLogins.NONE, nanos.getAsLong(), Duration.ZERO);
+                new Found(Readiness.NO_PROBLEMS, ReplicationLogins.NONE, nanoTime.getAsLong(), Duration.ZERO);
     }
 
     private static boolean isFiring(DeciderContext decider) {
@@ -211,7 +211,7 @@ public final class ReadinessWatch {
     public boolean hasCheckedSince(Object asked) {
         if (!asked.equals(question)) {
             question = asked;
-            askedAt = nanos.getAsLong();
+            askedAt = nanoTime.getAsLong();
         }
         boolean newer = !last.holds().isZero() && last.at() - askedAt >= 0;
         wanted = !newer;
@@ -219,7 +219,7 @@ public final class ReadinessWatch {
     }
 
     private long age() {
-        return nanos.getAsLong() - last.at();
+        return nanoTime.getAsLong() - last.at();
     }
 
     /**
@@ -233,7 +233,7 @@ public final class ReadinessWatch {
         if (!wanted && mayWait.getAsBoolean()) {
             return;
         }
-        long began = nanos.getAsLong();
+        long began = nanoTime.getAsLong();
         Instant beganAt = context.clock().instant();
         boolean awaited = wanted;
         Map<String, NodeProfile> answering = new ConcurrentHashMap<>();
@@ -259,10 +259,10 @@ public final class ReadinessWatch {
                             tried.addAll(now.tried());
                         });
         ReplicationLogins logins =
-                across.testReplicationLogins(answering.keySet(), tested, primary, last.logins());
+                crossChecks.testReplicationLogins(answering.keySet(), tested, primary, last.logins());
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
-                        .and(across.findDifferences(answering, primary, awaited))
+                        .and(crossChecks.findDifferences(answering, primary, awaited))
                         .and(new Readiness(List.of(), new TreeMap<>(), unread));
         Readiness before = last.readiness();
         tell(before, found);
@@ -308,14 +308,14 @@ public final class ReadinessWatch {
             return confirmations.next();
         }
         if (!before.defects().isEmpty()) {
-            return SOON;
+            return CONFIRMATION_DELAY;
         }
         confirmations.reset();
         boolean remoteUnread =
                 found.unchecked().stream().anyMatch(open -> context.spec().isRemote(open.node()));
         return remoteUnread || seen.values().stream().anyMatch(Seen::stopped)
-                ? WHILE_UNWELL
-                : EVERY;
+                ? INTERVAL_WHILE_UNREADY
+                : INTERVAL;
     }
 
     private void tell(Readiness before, Readiness found) {

@@ -151,9 +151,9 @@ public final class Rehearsal {
                         : "run the grants again on the primary");
     }
 
-    private ReadinessFinding refused(String node, NodeException e, String what, String cure) {
-        String said = String.valueOf(e.getMessage()).replace(access.address(node) + ": ", "");
-        return ReadinessFinding.stuck(node, what + " (" + said + "): " + cure);
+    private ReadinessFinding refused(String node, NodeException e, String what, String repair) {
+        String output = String.valueOf(e.getMessage()).replace(access.address(node) + ": ", "");
+        return ReadinessFinding.stuck(node, what + " (" + output + "): " + repair);
     }
 
     private static String remedy(NodeException e) {

@@ -26,25 +26,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SealDiagnosis {
 
-    private static final Duration AGAIN = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
     /** One node's replication login to the primary of one epoch. */
     private record Route(Epoch epoch, String from, String to) {}
 
     private final ClusterSpec spec;
     private final ReplicationLoginProbe probe;
-    private final Timers since;
+    private final Timers timers;
     private final Set<Route> running = ConcurrentHashMap.newKeySet();
     private final Map<Route, LoginAttempt> results = new ConcurrentHashMap<>();
 
     /**
      * @param context a context whose dialer opens a new session each time
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public SealDiagnosis(RecoveryContext context, LongSupplier nanos) {
+    public SealDiagnosis(RecoveryContext context, LongSupplier nanoTime) {
         this.spec = context.spec();
         this.probe = new ReplicationLoginProbe(context.dialer(), spec, context.routes());
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -61,7 +61,7 @@ public final class SealDiagnosis {
             return outcome;
         }
         results.keySet().removeIf(route -> !route.epoch().equals(journal.epoch()));
-        boolean due = since.claimIfDue(this, AGAIN);
+        boolean due = timers.claimIfDue(this, CHECK_INTERVAL);
         SortedMap<String, String> failures = new TreeMap<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             Route route = new Route(journal.epoch(), node.name(), primary);

@@ -38,7 +38,7 @@ public final class Adoption {
      * The timeout for surveying nodes to which this process has never connected. It is generous, so
      * that a user who has just declared a cluster does not get a timeout as the first response.
      */
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
+    private static final Duration FIRST_SURVEY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final String FIRST = "adopted by `pgbaton apply`";
 
@@ -49,7 +49,7 @@ public final class Adoption {
     private static final int TRIES = 3;
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
 
     /**
      * Repoints one voter to the primary. Returns null on success, and otherwise the reason for the
@@ -60,9 +60,9 @@ public final class Adoption {
         @Nullable String send(String voter) throws NodeException;
     }
 
-    public Adoption(RecoveryContext context, JournalStore book) {
+    public Adoption(RecoveryContext context, JournalStore journalStore) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     /**
@@ -70,15 +70,15 @@ public final class Adoption {
      * later.
      */
     public Outcome adopt() {
-        AdoptionPlan plan = AdoptionSurvey.survey(context.spec(), context.dialer(), FIRST_LOOK);
+        AdoptionPlan plan = AdoptionSurvey.survey(context.spec(), context.dialer(), FIRST_SURVEY_TIMEOUT);
         return switch (plan) {
             case AdoptionPlan.Refused(String reason, Map<String, String> nodes) ->
                     new Outcome.Refused(Veto.NOT_ADOPTABLE, nodes);
             case AdoptionPlan.Feasible feasible -> {
                 feasible.warnings().forEach(LOG::warn);
-                Outcome outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);
+                Outcome outcome = adoptWithoutComparing(feasible, FIRST, journalStore::adopt);
                 for (int tried = 1; outcome instanceof Outcome.Refused && tried < TRIES; tried++) {
-                    outcome = adoptWithoutComparing(feasible, FIRST, book::adopt);
+                    outcome = adoptWithoutComparing(feasible, FIRST, journalStore::adopt);
                 }
                 yield outcome;
             }
@@ -105,15 +105,15 @@ public final class Adoption {
      * @param nodes the cluster without the nodes that the requester declared gone
      * @param without the nodes that still have the data from before the restore
      */
-    public Outcome resume(Restoration order, ClusterSpec nodes, Collection<String> without) {
+    public Outcome resume(Restoration restoration, ClusterSpec nodes, Collection<String> without) {
         AdoptionPlan plan = above(nodes);
         if (!(plan instanceof AdoptionPlan.Feasible feasible)) {
             return refused(plan);
         }
         return adoptWithoutComparing(
                 feasible,
-                "restored to %s by %s".formatted(order.recoveryTarget().describe(), order.author()),
-                topology -> book.adoptAfterRestore(topology, order, without));
+                "restored to %s by %s".formatted(restoration.recoveryTarget().describe(), restoration.author()),
+                topology -> journalStore.adoptAfterRestore(topology, restoration, without));
     }
 
     /**
@@ -150,7 +150,7 @@ public final class Adoption {
 
     private AdoptionPlan above(ClusterSpec nodes) {
         return AdoptionSurvey.surveyAboveEpoch(
-                book.highestPossiblePromise().epoch(), nodes, context.dialer(), FIRST_LOOK);
+                journalStore.highestPossiblePromise().epoch(), nodes, context.dialer(), FIRST_SURVEY_TIMEOUT);
     }
 
     private static Outcome refused(AdoptionPlan plan) {
@@ -211,7 +211,7 @@ public final class Adoption {
                         }
                     },
                     why,
-                    book::adopt);
+                    journalStore::adopt);
         } catch (NodeException | HigherPromiseException e) {
             return refused(rule, String.valueOf(e.getMessage()));
         }
@@ -245,7 +245,7 @@ public final class Adoption {
     }
 
     private NodeAccess access(QuorumRule rule) {
-        return context.access(new Promise(rule.epoch(), book.token()));
+        return context.access(new Promise(rule.epoch(), journalStore.token()));
     }
 
     private Outcome take(

@@ -248,8 +248,8 @@ final class Followers {
      * Returns the primary's WAL history, read again if the primary is still writing and the
      * standby's position is past the earlier reading. Only one thread reads at a time.
      */
-    private Lineage lineageCovering(WalPosition log) throws NodeException {
-        if (further == null || lineage.covers(log)) {
+    private Lineage lineageCovering(WalPosition position) throws NodeException {
+        if (further == null || lineage.covers(position)) {
             return lineage;
         }
         oneReads.lock();
@@ -265,12 +265,12 @@ final class Followers {
      * reason for not repointing it.
      */
     private @Nullable NotRepointed startRepoint(Standby standby) throws NodeException {
-        WalPosition log = standby.facts().comparablePosition();
-        Lineage line = lineageCovering(log);
-        if (!line.contains(log)) {
+        WalPosition position = standby.facts().comparablePosition();
+        Lineage line = lineageCovering(position);
+        if (!line.contains(position)) {
             return new NotRepointed(
                     "has diverged from " + line + ", and must be rewound or re-cloned",
-                    line.covers(log) ? Rejoin.How.REWOUND : null);
+                    line.covers(position) ? Rejoin.How.REWOUND : null);
         }
         String restore = standby.facts().restoreCommand();
         new Repointing(access)

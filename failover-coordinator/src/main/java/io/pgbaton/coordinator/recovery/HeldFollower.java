@@ -49,7 +49,7 @@ final class HeldFollower {
     /** Supplies the primary's WAL history for comparison with a standby at a given position. */
     @FunctionalInterface
     interface Lines {
-        Lineage asFarAs(WalPosition log) throws NodeException;
+        Lineage asFarAs(WalPosition position) throws NodeException;
     }
 
     /**
@@ -77,9 +77,9 @@ final class HeldFollower {
         String mark = files.getOrDefault("primary_slot_name", "");
         boolean operatorPaused = paused && (follows || mark.equals(SlotNames.KEEP_PAUSE));
         HeldStandbyWal log = log(files.getOrDefault(Fork.CHECKED, ""));
-        WalHistory line = lines.asFarAs(log.replayed()).line(log.replayed());
-        HeldStandbyWal.Replayed replayed = log.replayedOn(line, promotable && !follows);
-        HeldStandbyWal.End end = log.endOn(line);
+        WalHistory history = lines.asFarAs(log.replayed()).line(log.replayed());
+        HeldStandbyWal.Replayed replayed = log.replayedOn(history, promotable && !follows);
+        HeldStandbyWal.End end = log.endOn(history);
         if (end == HeldStandbyWal.End.UNKNOWN && mark.equals(SlotNames.PAST_FORK)) {
             // The standby was restarted without node prepare, so it still has the WAL past the
             // fork.

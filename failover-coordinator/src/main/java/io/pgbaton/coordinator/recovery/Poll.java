@@ -35,8 +35,8 @@ public final class Poll {
     }
 
     /** Polls the condition, and returns whether it became true before the deadline. */
-    public boolean until(Check look) throws NodeException {
-        for (int looks = 0; !look.isSo(); looks++) {
+    public boolean until(Check check) throws NodeException {
+        for (int looks = 0; !check.isSo(); looks++) {
             if (!pause(looks)) {
                 return false;
             }
@@ -48,8 +48,8 @@ public final class Poll {
      * Polls a condition that needs no query to a node, and returns whether it became true before
      * the deadline.
      */
-    boolean untilTrue(BooleanSupplier so) {
-        for (int looks = 0; !so.getAsBoolean(); looks++) {
+    boolean untilTrue(BooleanSupplier condition) {
+        for (int looks = 0; !condition.getAsBoolean(); looks++) {
             if (!pause(looks)) {
                 return false;
             }

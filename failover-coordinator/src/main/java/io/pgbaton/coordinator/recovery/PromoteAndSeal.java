@@ -33,7 +33,7 @@ import java.util.OptionalInt;
 public final class PromoteAndSeal {
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final StepTimes times;
     private final NodeAccess access;
     private final Promotion promotion;
@@ -45,9 +45,9 @@ public final class PromoteAndSeal {
     private boolean resumed;
 
     public PromoteAndSeal(
-            RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
+            RecoveryContext context, JournalStore journalStore, StepTimes times, NodeAccess access) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.times = times;
         this.access = access;
         this.promotion = new Promotion(access);
@@ -70,7 +70,7 @@ public final class PromoteAndSeal {
             // acknowledge commits alone is armed only once its rule is recorded (I6).
             AsyncStep<Boolean> early =
                     candidate(chosen).rule().synchronous() ? startArming(chosen, standby) : null;
-            Journal promoting = book.write(times.addTo(chosen));
+            Journal promoting = journalStore.write(times.addTo(chosen));
             times.recordStepEnd("choose", null);
             context.tellAdvanced(promoting, "fork at " + candidate(chosen).fork().lsn());
             return promoteAndSeal(
@@ -141,17 +141,17 @@ public final class PromoteAndSeal {
             throw e;
         }
         try {
-            WalPosition log = standby.facts().position();
-            if (!fork.isReachedBy(log)) {
+            WalPosition position = standby.facts().position();
+            if (!fork.isReachedBy(position)) {
                 return leaveJournalOpen(
                         journal,
                         Veto.CANDIDATE_LOST,
                         "was chosen with WAL up to "
                                 + fork
                                 + ", but now has WAL up to "
-                                + log.end()
+                                + position.end()
                                 + " on timeline "
-                                + log.history().timeline());
+                                + position.history().timeline());
             }
             return promoteAndSeal(journal, standby, startArming(journal, standby), revocation);
         } finally {
@@ -276,7 +276,7 @@ public final class PromoteAndSeal {
         }
         times.recordStepEnd("repoint", followers.toString());
         if (!marking.awaitAcknowledged(control, rule, marker)) {
-            book.markForReclone(now.epoch(), followers.diverged());
+            journalStore.markForReclone(now.epoch(), followers.diverged());
             return leaveJournalOpen(
                     now,
                     Veto.TOO_FEW_REACHABLE,
@@ -316,15 +316,15 @@ public final class PromoteAndSeal {
                         timeline,
                         journal.kind().name().toLowerCase(Locale.ROOT) + ": " + journal.reason());
         Journal done = times.addTo(journal).withPhase(RecoveryPhase.DONE);
-        book.seal(topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));
-        book.markForReclone(topology.epoch(), followers.diverged());
+        journalStore.seal(topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));
+        journalStore.markForReclone(topology.epoch(), followers.diverged());
         Instant sealed = context.clock().instant();
         Sealing.publish(context, topology, journal, times.millis(), followers.toRejoin(), sealed);
         return new Outcome.Sealed(topology);
     }
 
     private Journal sealing(Journal journal) {
-        Journal written = book.write(times.addTo(journal).withPhase(RecoveryPhase.SEALING));
+        Journal written = journalStore.write(times.addTo(journal).withPhase(RecoveryPhase.SEALING));
         times.recordStepEnd("sealing-journaled", null);
         context.tellAdvanced(written, null);
         return written;

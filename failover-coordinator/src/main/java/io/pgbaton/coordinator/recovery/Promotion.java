@@ -20,7 +20,7 @@ import java.util.OptionalInt;
  */
 final class Promotion {
 
-    static final String SEEN =
+    static final String STATE_QUERY =
             """
             select pg_is_in_recovery() as standby,
                    case when not pg_is_in_recovery()
@@ -43,10 +43,10 @@ final class Promotion {
     }
 
     State readState(ControlSession control) throws NodeException {
-        return parseState(control.execute(SEEN));
+        return parseState(control.execute(STATE_QUERY));
     }
 
-    /** Returns the node's state from its result for {@link #SEEN}. */
+    /** Returns the node's state from its result for {@link #STATE_QUERY}. */
     static State parseState(Rows seen) {
         String segment = seen.get(0, "segment");
         return segment == null

@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
 public final class Readoption {
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final StepTimes times;
     private final NodeAccess access;
 
     public Readoption(
-            RecoveryContext context, JournalStore book, StepTimes times, NodeAccess access) {
+            RecoveryContext context, JournalStore journalStore, StepTimes times, NodeAccess access) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.times = times;
         this.access = access;
     }
@@ -57,16 +57,16 @@ public final class Readoption {
      */
     public Outcome tryInsteadOfPromotion(
             Journal journal, Veto veto, Map<String, String> against, Collection<Revoked> revoked) {
-        AbandonedEpochs unsealed = new AbandonedEpochs(topology(), book.epochs());
+        AbandonedEpochs unsealed = new AbandonedEpochs(topology(), journalStore.epochs());
         if (unsealed.mayReadopt(
                 journal.oldPrimary(),
                 revoked,
                 context.nodes(),
                 primariesOnSealedTimeline(journal.oldPrimary()))) {
-            boolean onRecord = !Quorum.unsealed(topology(), book.epochs()).isEmpty();
+            boolean onRecord = !Quorum.unsealed(topology(), journalStore.epochs()).isEmpty();
             Outcome outcome = readoptOldPrimary(journal, veto, against, onRecord);
             boolean begun =
-                    book.openJournal().filter(j -> j.phase() == RecoveryPhase.REVOKING).isEmpty();
+                    journalStore.openJournal().filter(j -> j.phase() == RecoveryPhase.REVOKING).isEmpty();
             if (begun || unsealed.candidates().isEmpty()) {
                 return outcome;
             }
@@ -98,7 +98,7 @@ public final class Readoption {
         if (isOnSealedTimeline(oldPrimary)) {
             standing.add(oldPrimary);
         }
-        for (EpochRecord record : Quorum.unsealed(topology(), book.epochs())) {
+        for (EpochRecord record : Quorum.unsealed(topology(), journalStore.epochs())) {
             String candidate = Objects.requireNonNull(record.rule()).primary();
             if (!candidate.equals(topology().primary()) && isOnSealedTimeline(candidate)) {
                 standing.add(candidate);
@@ -109,7 +109,7 @@ public final class Readoption {
 
     private boolean isOnSealedTimeline(String node) {
         try (Session look = access.openUnlocked(node)) {
-            return Promotion.parseState(look.query(Promotion.SEEN, access.timing().step()))
+            return Promotion.parseState(look.query(Promotion.STATE_QUERY, access.timing().step()))
                             instanceof Promotion.State.Writable(int timeline)
                     && timeline == topology().timeline();
         } catch (NodeException e) {
@@ -152,11 +152,11 @@ public final class Readoption {
             if (control.execute("select pg_is_in_recovery()").isTrue()) {
                 return open(journal, veto, against, "the old primary is a standby now");
             }
-            Journal told = times.addTo(journal);
+            Journal reported = times.addTo(journal);
             Journal readopting =
                     onRecord
-                            ? book.readopt(told, rule(told))
-                            : book.write(told.withPhase(RecoveryPhase.READOPTING));
+                            ? journalStore.readopt(reported, rule(reported))
+                            : journalStore.write(reported.withPhase(RecoveryPhase.READOPTING));
             context.tellAdvanced(
                     readopting, "the old primary is alive and is being re-adopted: " + veto.text());
             return readopt(readopting, control);
@@ -189,7 +189,7 @@ public final class Readoption {
             return Optional.empty();
         }
         Journal chosen =
-                book.write(
+                journalStore.write(
                         times.addTo(journal)
                                 .withCandidate(
                                         new Journal.Candidate(
@@ -212,7 +212,7 @@ public final class Readoption {
                 newest.node() + " was already promoted, and continues with a new quorum rule");
         try (ParallelRevocation none = new ParallelRevocation()) {
             return Optional.of(
-                    new PromoteAndSeal(context, book, times, access).resume(chosen, none));
+                    new PromoteAndSeal(context, journalStore, times, access).resume(chosen, none));
         }
     }
 
@@ -265,7 +265,7 @@ public final class Readoption {
         Topology topology =
                 Sealing.topology(context, rule, timeline, "re-adopted: " + why)
                         .withPending(carryOverPendingRule(before, journal));
-        book.seal(
+        journalStore.seal(
                 topology,
                 times.addTo(journal).withPhase(RecoveryPhase.DONE),
                 EpochRecord.Outcome.READOPTED,
@@ -293,7 +293,7 @@ public final class Readoption {
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 
     private static Outcome open(

@@ -48,13 +48,13 @@ import org.jspecify.annotations.Nullable;
 public final class Recovery {
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final StepTimes times;
     private final boolean waitsForPrimary;
 
     /** Creates one run of a recovery, which executes on the calling thread. */
-    public Recovery(RecoveryContext context, JournalStore book) {
-        this(context, book, false);
+    public Recovery(RecoveryContext context, JournalStore journalStore) {
+        this(context, journalStore, false);
     }
 
     /**
@@ -63,10 +63,10 @@ public final class Recovery {
      * @param waitsForPrimary whether an automatic failover refuses to promote a standby whose
      *     commits no other could acknowledge
      */
-    public Recovery(RecoveryContext context, JournalStore book, boolean waitsForPrimary) {
+    public Recovery(RecoveryContext context, JournalStore journalStore, boolean waitsForPrimary) {
         this.waitsForPrimary = waitsForPrimary;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.times = new StepTimes(context.clock());
     }
 
@@ -82,12 +82,12 @@ public final class Recovery {
      */
     public Outcome begin(String oldPrimary, String reason, Change<?>... also) {
         Journal planned =
-                book.succession()
+                journalStore.succession()
                         .plan(Journal.Kind.FAILOVER, oldPrimary, reason, context.clock().instant());
         NodeAccess access = context.access(planned.promise());
         try (ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, context.nodesWithout(oldPrimary));
-            Journal journal = book.succession().begin(planned, List.of(also));
+            Journal journal = journalStore.succession().begin(planned, List.of(also));
             times.recordStepEnd("own", null);
             context.tellStarted(journal, false);
             return proceed(access, journal, revocation, true);
@@ -102,26 +102,26 @@ public final class Recovery {
      * @param open the open journal, or null if there is none
      */
     public Outcome forcedFailover(
-            ForcedFailoverRequest order, FailoverReport found, @Nullable Journal open) {
+            ForcedFailoverRequest request, FailoverReport found, @Nullable Journal open) {
         Instant now = context.clock().instant();
         if (open != null && open.phase() == RecoveryPhase.REVOKING) {
-            Journal journal = book.succession().continueAsForced(open, order, found, now);
-            context.tellAdvanced(journal, order.describe());
+            Journal journal = journalStore.succession().continueAsForced(open, request, found, now);
+            context.tellAdvanced(journal, request.describe());
             return proceed(journal, false);
         }
         Journal journal =
                 open == null
-                        ? book.succession().begin(order, found, now)
-                        : book.succession()
+                        ? journalStore.succession().begin(request, found, now)
+                        : journalStore.succession()
                                 .abandonAndBegin(
-                                        open.takenOverBy(book.token()),
-                                        order,
+                                        open.takenOverBy(journalStore.token()),
+                                        request,
                                         found,
                                         now,
                                         open.nodesThatMayHavePromotion(context.nodes()));
         times.recordStepEnd("own", null);
         if (open != null) {
-            context.tellAborted(open, "abandoned", order.describe());
+            context.tellAborted(open, "abandoned", request.describe());
         }
         context.tellStarted(journal, false);
         // Do not run fence.command when an open epoch is replaced: the old primary may have
@@ -132,13 +132,13 @@ public final class Recovery {
     /** Abandons the open epoch, and runs a recovery in a new one (I10). */
     public Outcome abandon(Journal open, String why) {
         Instant now = context.clock().instant();
-        Journal ours = book.takeOver(open);
+        Journal ours = journalStore.takeOver(open);
         Journal given =
                 open.kind() == Journal.Kind.SWITCHOVER
                         ? ours.withStep(new Journal.Step(Journal.GIVEN_UP, now, 0, why))
                         : ours;
         Journal journal =
-                book.succession()
+                journalStore.succession()
                         .abandonAndBegin(
                                 given, now, open.nodesThatMayHavePromotion(context.nodes()));
         context.tellAborted(open, "abandoned", why);
@@ -148,8 +148,8 @@ public final class Recovery {
 
     /** Continues an open journal, which this decider or a predecessor began. */
     public Outcome resume(Journal open) {
-        boolean foreign = open.token() != book.token();
-        Journal journal = book.takeOver(open);
+        boolean foreign = open.token() != journalStore.token();
+        Journal journal = journalStore.takeOver(open);
         if (foreign) {
             context.tellStarted(journal, true);
         }
@@ -168,9 +168,9 @@ public final class Recovery {
             return switch (journal.phase()) {
                 case REVOKING -> revokeAndChoose(access, journal, revocation, fence);
                 case PROMOTING, SEALING ->
-                        new PromoteAndSeal(context, book, times, access)
+                        new PromoteAndSeal(context, journalStore, times, access)
                                 .resume(journal, revocation);
-                case READOPTING -> new Readoption(context, book, times, access).resume(journal);
+                case READOPTING -> new Readoption(context, journalStore, times, access).resume(journal);
                 case PREPARING ->
                         throw new IllegalStateException(
                                 "epoch " + journal.epoch() + " belongs to a switchover");
@@ -183,13 +183,13 @@ public final class Recovery {
 
     private Outcome revokeAndChoose(
             NodeAccess access, Journal journal, ParallelRevocation revocation, EarlyFence fence) {
-        List<QuorumRule> all = Quorum.rules(topology(), book.epochs());
+        List<QuorumRule> all = Quorum.rules(topology(), journalStore.epochs());
         Mandate mandate = mandate(journal);
         // Once a candidate is on record, the old primary can no longer simply return.
         boolean needsVoter =
                 waitsForPrimary
                         && mandate.equals(Mandate.AUTOMATIC)
-                        && Quorum.unsealed(topology(), book.epochs()).isEmpty();
+                        && Quorum.unsealed(topology(), journalStore.epochs()).isEmpty();
         Predicate<Set<String>> hasVoter =
                 nodes ->
                         !needsVoter
@@ -207,7 +207,7 @@ public final class Recovery {
         List<Revoked> revoked = revocation.revoked().values().stream().map(Standby::facts).toList();
         List<QuorumRule> rules =
                 mandate.waivesNoVoters()
-                        ? new AbandonedEpochs(topology(), book.epochs()).rules(revoked)
+                        ? new AbandonedEpochs(topology(), journalStore.epochs()).rules(revoked)
                         : all;
         CandidateChoice.Outcome choice =
                 CandidateChoice.choose(
@@ -219,7 +219,7 @@ public final class Recovery {
                         revoked,
                         mandate,
                         mandate.waivesNoVoters()
-                                ? new Branches(context.spec(), topology(), book.epochs())::of
+                                ? new Branches(context.spec(), topology(), journalStore.epochs())::of
                                 : Branches.Check.NONE);
         if (choice instanceof CandidateChoice.Outcome.Chosen
                 && !hasVoter.test(revocation.revoked().keySet())) {
@@ -227,7 +227,7 @@ public final class Recovery {
         }
         return switch (choice) {
             case CandidateChoice.Outcome.Chosen(Journal.Candidate candidate) ->
-                    new PromoteAndSeal(context, book, times, access)
+                    new PromoteAndSeal(context, journalStore, times, access)
                             .runAfterChoice(
                                     journal.withCandidate(candidate, restoreCommands(revoked)),
                                     revocation);
@@ -236,7 +236,7 @@ public final class Recovery {
                 reasons.putAll(revocation.failureReasons());
                 revocation.close();
                 fence.cancel();
-                yield new Readoption(context, book, times, access)
+                yield new Readoption(context, journalStore, times, access)
                         .tryInsteadOfPromotion(journal, veto, reasons, revoked);
             }
         };
@@ -255,9 +255,9 @@ public final class Recovery {
     }
 
     private Mandate mandate(Journal journal) {
-        return book.requests()
+        return journalStore.requests()
                 .failover()
-                .filter(order -> order.runsIn(journal.epoch()))
+                .filter(request -> request.runsIn(journal.epoch()))
                 .map(Mandate::of)
                 .orElse(
                         journal.kind() == Journal.Kind.SWITCHOVER
@@ -277,6 +277,6 @@ public final class Recovery {
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 }

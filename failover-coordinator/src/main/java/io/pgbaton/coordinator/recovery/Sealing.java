@@ -21,7 +21,7 @@ public final class Sealing {
      * The minimum untimed duration that is reported as a step. A smaller difference is due to
      * rounding, or to the time that etcd took to store the seal.
      */
-    private static final Duration NOTICEABLE = Duration.ofMillis(100);
+    private static final Duration MIN_REPORTED_STEP = Duration.ofMillis(100);
 
     private Sealing() {}
 
@@ -80,7 +80,7 @@ public final class Sealing {
      */
     private static Map<String, Long> withWait(Map<String, Long> millis, Duration whole) {
         long untimed = whole.toMillis() - millis.values().stream().mapToLong(Long::longValue).sum();
-        if (untimed < NOTICEABLE.toMillis()) {
+        if (untimed < MIN_REPORTED_STEP.toMillis()) {
             return millis;
         }
         Map<String, Long> all = new LinkedHashMap<>();

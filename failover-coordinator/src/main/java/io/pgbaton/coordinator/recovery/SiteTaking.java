@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SiteTaking {
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final Sites sites;
 
-    public SiteTaking(RecoveryContext context, JournalStore book, Sites sites) {
+    public SiteTaking(RecoveryContext context, JournalStore journalStore, Sites sites) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.sites = sites;
     }
 
@@ -57,12 +57,12 @@ public final class SiteTaking {
      */
     public Optional<Journal> claim(Baton baton, String node) {
         Journal journal =
-                book.openJournal()
+                journalStore.openJournal()
                         .filter(
                                 open ->
                                         open.awaitingBaton()
                                                 && open.epoch().compareTo(baton.epoch()) > 0)
-                        .map(book::takeOver)
+                        .map(journalStore::takeOver)
                         .orElseGet(
                                 () ->
                                         openWaitingJournal(
@@ -92,7 +92,7 @@ public final class SiteTaking {
      *     the node that was claimed
      */
     public void beginTakeover(Journal claimed, Collection<String> standbys) {
-        book.site()
+        journalStore.site()
                 .beginTakeover(
                         claimed.withStep(step(Journal.TAKING, "by " + String.join(", ", standbys))),
                         baseTopology(standbys));
@@ -118,7 +118,7 @@ public final class SiteTaking {
      * @param known the newest epoch that any node is known to have promised
      */
     public void forceStayActive(Epoch known, String why) {
-        String primary = book.openJournal().map(Journal::oldPrimary).orElse(topology().primary());
+        String primary = journalStore.openJournal().map(Journal::oldPrimary).orElse(topology().primary());
         begin(
                 planned(
                                 Journal.Kind.SWITCHOVER,
@@ -142,14 +142,14 @@ public final class SiteTaking {
     }
 
     private Journal begin(Journal journal, @Nullable Topology base) {
-        book.site().begin(journal, book.openJournal().orElse(null), context.nodes(), base);
+        journalStore.site().begin(journal, journalStore.openJournal().orElse(null), context.nodes(), base);
         context.tellStarted(journal, false);
         return journal;
     }
 
     private Journal planned(Journal.Kind kind, Epoch epoch, String primary, String why) {
         Journal begun =
-                Journal.begin(epoch, book.token(), kind, primary, why, context.clock().instant());
+                Journal.begin(epoch, journalStore.token(), kind, primary, why, context.clock().instant());
         return begun.phase() == RecoveryPhase.REVOKING
                 ? begun
                 : begun.withPhase(RecoveryPhase.REVOKING);
@@ -160,7 +160,7 @@ public final class SiteTaking {
     }
 
     private Epoch newest(Epoch known) {
-        return Collections.max(List.of(known, book.highestPossiblePromise().epoch()));
+        return Collections.max(List.of(known, journalStore.highestPossiblePromise().epoch()));
     }
 
     private Journal.Step step(String name, @Nullable String detail) {
@@ -168,6 +168,6 @@ public final class SiteTaking {
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 }

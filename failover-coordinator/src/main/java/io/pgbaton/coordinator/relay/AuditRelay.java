@@ -37,7 +37,7 @@ public final class AuditRelay implements AutoCloseable {
     private static final String SOURCE = "/pgbaton/failover-coordinator/audit";
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final Duration LIST_EVERY = Duration.ofSeconds(30);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(30);
 
     private final Store store;
     private final Predicate<String> responsible;
@@ -66,7 +66,7 @@ public final class AuditRelay implements AutoCloseable {
     }
 
     public void start() {
-        queue.startSyncing(LIST_EVERY);
+        queue.startSyncing(RELIST_INTERVAL);
         thread.start();
     }
 

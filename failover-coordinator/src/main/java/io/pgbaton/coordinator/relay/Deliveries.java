@@ -20,7 +20,7 @@ final class Deliveries {
      * How often the events that the publisher has dropped, for example for lack of an ACL, are
      * repeated.
      */
-    private static final Duration REPEAT_EVERY = Duration.ofMinutes(1);
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
     enum State {
         UNSENT,
@@ -59,7 +59,7 @@ final class Deliveries {
 
     /** Marks the events that the publisher must have dropped as unsent. */
     void forgetDropped() {
-        if (clock.instant().isAfter(lastSent.plus(REPEAT_EVERY)) && publisherIdle.getAsBoolean()) {
+        if (clock.instant().isAfter(lastSent.plus(REPEAT_INTERVAL)) && publisherIdle.getAsBoolean()) {
             states.values().removeIf(State.SENT::equals);
         }
     }

@@ -28,7 +28,7 @@ public final class EventRelay implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(EventRelay.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
-    private static final Duration LIST_EVERY = Duration.ofSeconds(30);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(30);
 
     private final Store store;
     private final Predicate<String> responsible;
@@ -63,7 +63,7 @@ public final class EventRelay implements AutoCloseable {
     }
 
     public void start() {
-        queues.startSyncing(LIST_EVERY);
+        queues.startSyncing(RELIST_INTERVAL);
         thread.start();
     }
 

@@ -25,7 +25,7 @@ import java.util.UUID;
  */
 record QueuedEvent(Store.RawEntry entry) {
 
-    private static final int LONGEST = 64 * 1024;
+    private static final int MAX_LENGTH = 64 * 1024;
 
     String cluster() {
         return entry.path().substring(EventQueue.ROOT.length()).split("/", 2)[0];
@@ -70,7 +70,7 @@ record QueuedEvent(Store.RawEntry entry) {
     }
 
     private JsonNode value() {
-        if (entry.json().length() > LONGEST) {
+        if (entry.json().length() > MAX_LENGTH) {
             throw new MalformedEvent("it is too large");
         }
         try {

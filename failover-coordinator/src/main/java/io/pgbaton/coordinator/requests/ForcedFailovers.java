@@ -34,20 +34,20 @@ final class ForcedFailovers {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
 
-    ForcedFailovers(DeciderContext decider, RecoveryContext context, JournalStore book) {
+    ForcedFailovers(DeciderContext decider, RecoveryContext context, JournalStore journalStore) {
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     /** Refuses any waiting request for a forced failover with the given reason. */
     void refuse(Topology topology, String why) {
-        book.requests()
+        journalStore.requests()
                 .failover()
                 .filter(ForcedFailoverRequest::waiting)
-                .ifPresent(order -> refuse(order, topology, why, null));
+                .ifPresent(request -> refuse(request, topology, why, null));
     }
 
     /**
@@ -55,14 +55,14 @@ final class ForcedFailovers {
      * or it owns that epoch and no candidate has been chosen yet.
      */
     boolean affectsOpenJournal(Journal open) {
-        return book.requests()
+        return journalStore.requests()
                 .failover()
                 .filter(o -> o.waiting() || undecided(o, open))
                 .isPresent();
     }
 
-    private static boolean undecided(ForcedFailoverRequest order, Journal open) {
-        return order.runsIn(open.epoch()) && open.phase() == RecoveryPhase.REVOKING;
+    private static boolean undecided(ForcedFailoverRequest request, Journal open) {
+        return request.runsIn(open.epoch()) && open.phase() == RecoveryPhase.REVOKING;
     }
 
     /**
@@ -73,20 +73,20 @@ final class ForcedFailovers {
      */
     Optional<Outcome> handleRequest(
             Topology topology, Judgement judgement, Evidence evidence, @Nullable Journal open) {
-        ForcedFailoverRequest order = book.requests().failover().orElse(null);
-        if (order == null || order.hasEnded()) {
+        ForcedFailoverRequest request = journalStore.requests().failover().orElse(null);
+        if (request == null || request.hasEnded()) {
             return Optional.empty();
         }
-        if (order.waiting()) {
-            return asked(order, topology, judgement, evidence, open);
+        if (request.waiting()) {
+            return asked(request, topology, judgement, evidence, open);
         }
-        if (open != null && undecided(order, open)) {
-            withdrawIfPrimaryAlive(order, preflight(topology, judgement, evidence, open));
+        if (open != null && undecided(request, open)) {
+            withdrawIfPrimaryAlive(request, preflight(topology, judgement, evidence, open));
         }
         if (open == null) {
-            ForcedFailoverRequest ended = order.ended(topology);
+            ForcedFailoverRequest ended = request.ended(topology);
             LOG.infof("forced failover ended state=%s", ended.state());
-            book.requests().storeResult(ended);
+            journalStore.requests().storeResult(ended);
         }
         return Optional.empty();
     }
@@ -95,15 +95,15 @@ final class ForcedFailovers {
      * Withdraws a forced failover that could not complete immediately, if a primary that was
      * assumed to be down may be running again.
      */
-    private void withdrawIfPrimaryAlive(ForcedFailoverRequest order, ForcePreflight preflight) {
+    private void withdrawIfPrimaryAlive(ForcedFailoverRequest request, ForcePreflight preflight) {
         List<String> alive =
-                preflight.downChecks(order).stream()
+                preflight.downChecks(request).stream()
                         .filter(check -> !check.passed())
                         .map(SwitchoverReport.Check::detail)
                         .toList();
         if (!alive.isEmpty()) {
             LOG.warnf("forced failover withdrawn cause=%s", alive);
-            book.requests().storeResult(order.withdrawn(String.join("; ", alive)));
+            journalStore.requests().storeResult(request.withdrawn(String.join("; ", alive)));
         }
     }
 
@@ -112,55 +112,55 @@ final class ForcedFailovers {
         return new ForcePreflight(
                 context.spec(),
                 topology,
-                Quorum.rules(topology, book.epochs()),
+                Quorum.rules(topology, journalStore.epochs()),
                 evidence,
                 judgement,
-                book.requests().holdInForce(now()).orElse(null),
+                journalStore.requests().holdInForce(now()).orElse(null),
                 open,
                 decider.evidence().lastAnswers());
     }
 
     private Optional<Outcome> asked(
-            ForcedFailoverRequest order,
+            ForcedFailoverRequest request,
             Topology topology,
             Judgement judgement,
             Evidence evidence,
             @Nullable Journal open) {
-        if (order.expired(now())) {
-            refuse(order, topology, "the request expired before a decider picked it up", null);
+        if (request.expired(now())) {
+            refuse(request, topology, "the request expired before a decider picked it up", null);
             return Optional.empty();
         }
-        FailoverReport found = preflight(topology, judgement, evidence, open).report(order);
-        if (order.dryRun()) {
-            book.requests()
+        FailoverReport found = preflight(topology, judgement, evidence, open).report(request);
+        if (request.dryRun()) {
+            journalStore.requests()
                     .storeResult(
-                            order.endedWithoutChange(
+                            request.endedWithoutChange(
                                     ForcedFailoverRequest.State.CHECKED, null, found));
             return Optional.empty();
         }
         if (!found.failedChecks().isEmpty()) {
-            refuse(order, topology, "a pre-flight check that cannot be overridden failed", found);
+            refuse(request, topology, "a pre-flight check that cannot be overridden failed", found);
             return Optional.empty();
         }
         LOG.warnf(
                 "starting forced failover from=%s to=%s request=%s",
-                found.from(), found.to(), order.describe());
-        return Optional.of(new Recovery(context, book).forcedFailover(order, found, open));
+                found.from(), found.to(), request.describe());
+        return Optional.of(new Recovery(context, journalStore).forcedFailover(request, found, open));
     }
 
     private void refuse(
-            ForcedFailoverRequest order,
+            ForcedFailoverRequest request,
             Topology topology,
             String why,
             @Nullable FailoverReport found) {
         LOG.warnf("forced failover refused cause=%s report=%s", why, found);
-        book.requests()
+        journalStore.requests()
                 .storeResult(
-                        order.endedWithoutChange(ForcedFailoverRequest.State.REFUSED, why, found));
+                        request.endedWithoutChange(ForcedFailoverRequest.State.REFUSED, why, found));
         context.publishRefusal(
                 topology.epoch(),
                 Veto.FAILOVER_REFUSED,
-                order.describe() + "; " + why,
+                request.describe() + "; " + why,
                 found == null ? Map.of() : SwitchoverReport.details(found.failedChecks()),
                 now());
     }

@@ -41,7 +41,7 @@ public final class InPlaceRestores {
     private static final Logger LOG = Logger.getLogger(InPlaceRestores.class);
 
     /** The interval between two checks of the nodes' progress reports. */
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * A node that reports no progress for this long is restarted. Nodes normally report every few
@@ -50,17 +50,17 @@ public final class InPlaceRestores {
     private static final Duration SILENT = Duration.ofSeconds(30);
 
     private final RecoveryContext context;
-    private final JournalStore book;
-    private final Timers since;
-    private final Map<String, String> troubles = new ConcurrentHashMap<>();
+    private final JournalStore journalStore;
+    private final Timers timers;
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public InPlaceRestores(RecoveryContext context, JournalStore book, LongSupplier nanos) {
+    public InPlaceRestores(RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
-        this.since = new Timers(nanos);
+        this.journalStore = journalStore;
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -68,24 +68,24 @@ public final class InPlaceRestores {
      * made. Otherwise deletes any stored password hashes.
      */
     public boolean isInProgress() {
-        boolean stands = running().isPresent();
-        if (!stands && book.requests().roleSecrets().isPresent()) {
-            book.requests().roleSecrets(null);
+        boolean persists = running().isPresent();
+        if (!persists && journalStore.requests().roleSecrets().isPresent()) {
+            journalStore.requests().roleSecrets(null);
         }
-        return stands;
+        return persists;
     }
 
     /**
      * Stores the password hashes of pgbaton's roles in etcd. This must happen before any node is
      * restarted, because the node that restores the backup reads them.
      */
-    private void storePasswordHashes(Restoration order) {
-        boolean told =
-                book.requests()
+    private void storePasswordHashes(Restoration restoration) {
+        boolean reported =
+                journalStore.requests()
                         .roleSecrets()
-                        .filter(known -> known.order().equals(order.id()))
+                        .filter(known -> known.order().equals(restoration.id()))
                         .isPresent();
-        if (told) {
+        if (reported) {
             return;
         }
         Map<String, String> secrets = new HashMap<>();
@@ -97,7 +97,7 @@ public final class InPlaceRestores {
                         ScramSecret.of(
                                         PasswordFile.read(role.passwordFile()),
                                         UUID.randomUUID().toString(),
-                                        ScramSecret.USUAL)
+                                        ScramSecret.DEFAULT_ITERATIONS)
                                 .text());
             } catch (UnusablePasswordFile e) {
                 LOG.infof(
@@ -105,24 +105,24 @@ public final class InPlaceRestores {
                         role.user(), e.getMessage());
             }
         }
-        book.requests().roleSecrets(new RoleSecrets(order.id(), secrets));
+        journalStore.requests().roleSecrets(new RoleSecrets(restoration.id(), secrets));
     }
 
     private Optional<Restoration> running() {
-        return book.requests()
+        return journalStore.requests()
                 .restoration()
-                .filter(order -> !order.hasEnded() || !nodesWithRestoredData(order).isEmpty());
+                .filter(restoration -> !restoration.hasEnded() || !nodesWithRestoredData(restoration).isEmpty());
     }
 
     /**
      * Returns the nodes that must get their original data back, because the restore was canceled.
      */
-    private Set<String> nodesWithRestoredData(Restoration order) {
-        return order.state() == Restoration.State.CANCELLED ? ready(order) : Set.of();
+    private Set<String> nodesWithRestoredData(Restoration restoration) {
+        return restoration.state() == Restoration.State.CANCELLED ? ready(restoration) : Set.of();
     }
 
-    private Set<String> ready(Restoration order) {
-        return book.requests().restoreProgress(order).values().stream()
+    private Set<String> ready(Restoration restoration) {
+        return journalStore.requests().restoreProgress(restoration).values().stream()
                 .filter(its -> its.step() == RestoreProgress.Step.READY)
                 .map(RestoreProgress::node)
                 .collect(Collectors.toSet());
@@ -134,54 +134,54 @@ public final class InPlaceRestores {
      * @return the outcome once the cluster continues with the restored data; empty until then
      */
     public Optional<Outcome> advance() {
-        if (!since.claimIfDue(this, AGAIN)) {
+        if (!timers.claimIfDue(this, CHECK_INTERVAL)) {
             return Optional.empty();
         }
-        book.load();
+        journalStore.load();
         Optional<Restoration> running = running();
         if (running.isEmpty()) {
             return Optional.empty();
         }
-        Restoration order = running.get();
+        Restoration restoration = running.get();
         ClusterSpec spec = context.spec();
-        if (order.hasEnded()) {
-            Set<String> ready = ready(order);
+        if (restoration.hasEnded()) {
+            Set<String> ready = ready(restoration);
             spec.nodes().stream()
                     .filter(node -> ready.contains(node.name()))
                     .forEach(this::restart);
             return Optional.empty();
         }
-        storePasswordHashes(order);
+        storePasswordHashes(restoration);
         ClusterSpec there =
                 spec.withNodes(
                         spec.nodes().stream()
-                                .filter(node -> !order.gone().contains(node.name()))
+                                .filter(node -> !restoration.gone().contains(node.name()))
                                 .toList());
-        String waits = restartPendingNodes(order, there.nodes());
+        String waits = restartPendingNodes(restoration, there.nodes());
         if (!waits.isEmpty()) {
-            say(order, waits);
+            say(restoration, waits);
             return Optional.empty();
         }
-        Optional<RestoreResult> restored = book.requests().restoreResult(order);
-        if (restored.isPresent() && order.result() == null) {
+        Optional<RestoreResult> restored = journalStore.requests().restoreResult(restoration);
+        if (restored.isPresent() && restoration.result() == null) {
             // From now on, the servers are identified by the restored system identifier.
-            book.requests().storeResult(order.withResult(restored.get()));
+            journalStore.requests().storeResult(restoration.withResult(restored.get()));
             return Optional.empty();
         }
-        Set<String> without = new HashSet<>(order.gone());
-        without.removeAll(ready(order));
-        Outcome outcome = new Adoption(context, book).resume(order, there, without);
+        Set<String> without = new HashSet<>(restoration.gone());
+        without.removeAll(ready(restoration));
+        Outcome outcome = new Adoption(context, journalStore).resume(restoration, there, without);
         if (outcome instanceof Outcome.Refused refused) {
-            say(order, told(refused.nodes()));
+            say(restoration, told(refused.nodes()));
             return Optional.empty();
         }
         return Optional.of(outcome);
     }
 
-    private void say(Restoration order, String waits) {
-        if (!waits.equals(order.answer())) {
-            LOG.infof("in-place restore request=%s %s", order.id(), waits);
-            book.requests().storeResult(order.withStatus(waits));
+    private void say(Restoration restoration, String waits) {
+        if (!waits.equals(restoration.answer())) {
+            LOG.infof("in-place restore request=%s %s", restoration.id(), waits);
+            journalStore.requests().storeResult(restoration.withStatus(waits));
         }
     }
 
@@ -195,27 +195,27 @@ public final class InPlaceRestores {
      * Restarts the nodes that report no progress, and describes what each unfinished node is doing.
      * Returns an empty string if all nodes are ready.
      */
-    private String restartPendingNodes(Restoration order, List<ClusterSpec.Node> nodes) {
-        Map<String, RestoreProgress> told = book.requests().restoreProgress(order);
+    private String restartPendingNodes(Restoration restoration, List<ClusterSpec.Node> nodes) {
+        Map<String, RestoreProgress> reported = journalStore.requests().restoreProgress(restoration);
         Set<String> awaited =
                 RestoreAction.awaited(
-                        order, nodes.stream().map(ClusterSpec.Node::name).toList(), told);
+                        restoration, nodes.stream().map(ClusterSpec.Node::name).toList(), reported);
         List<String> waits = new ArrayList<>();
         for (ClusterSpec.Node node : nodes) {
-            RestoreProgress its = told.get(node.name());
+            RestoreProgress its = reported.get(node.name());
             if (!awaited.contains(node.name())) {
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
                 continue;
             }
-            Duration silent = since.track(node.name(), its == null ? order.id() : its.at());
+            Duration silent = timers.track(node.name(), its == null ? restoration.id() : its.at());
             if (its == null || silent.compareTo(SILENT) > 0) {
-                Optional.ofNullable(troubles.remove(node.name()))
+                Optional.ofNullable(problems.remove(node.name()))
                         .ifPresent(why -> alert(node.name(), why));
                 restart(node);
             } else {
                 // The node reports progress, so a restart that has not returned is still restoring
                 // the data.
-                troubles.remove(node.name());
+                problems.remove(node.name());
                 Alert.ofNode(context, node.name(), AlertKind.RESTART_NEEDED).clear();
             }
             waits.add(
@@ -226,18 +226,18 @@ public final class InPlaceRestores {
     }
 
     private void restart(ClusterSpec.Node node) {
-        if (!since.claimIfDue("restart " + node.name(), SILENT)) {
+        if (!timers.claimIfDue("restart " + node.name(), SILENT)) {
             return;
         }
         Thread.ofVirtual()
                 .name("restore-" + node.name())
                 .start(
                         () -> {
-                            Optional<String> trouble = context.restart().run(node);
+                            Optional<String> problem = context.restart().run(node);
                             LOG.infof(
                                     "node restart for in-place restore ended node=%s error=%s",
-                                    node.name(), trouble.orElse("none"));
-                            trouble.ifPresent(why -> troubles.put(node.name(), why));
+                                    node.name(), problem.orElse("none"));
+                            problem.ifPresent(why -> problems.put(node.name(), why));
                         });
     }
 

@@ -28,20 +28,20 @@ public final class OperatorRequests {
     private final Switchovers switchovers;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public OperatorRequests(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             PoolPauses pauses,
             ReadinessWatch readiness,
             Refusals refusals,
-            LongSupplier nanos) {
-        this.failovers = new ForcedFailovers(decider, context, book);
-        this.restarts = new RollingRestarts(context, book, decider::activityOf);
-        this.policy = new PolicySwitchovers(context, book, decider.fleet(), refusals, nanos);
-        this.switchovers = new Switchovers(decider, context, book, pauses, readiness, nanos);
+            LongSupplier nanoTime) {
+        this.failovers = new ForcedFailovers(decider, context, journalStore);
+        this.restarts = new RollingRestarts(context, journalStore, decider::activityOf);
+        this.policy = new PolicySwitchovers(context, journalStore, decider.fleet(), refusals, nanoTime);
+        this.switchovers = new Switchovers(decider, context, journalStore, pauses, readiness, nanoTime);
     }
 
     /** Refuses any waiting request for a switchover or a forced failover with the given reason. */

@@ -34,13 +34,13 @@ public final class PolicySwitchovers {
     private static final Logger LOG = Logger.getLogger(PolicySwitchovers.class);
 
     /** The minimum interval between two switchovers by policy, whatever the result of the first. */
-    static final Duration REST = Duration.ofMinutes(1);
+    static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final FleetBudget fleet;
     private final Refusals refusals;
-    private final Timers since;
+    private final Timers timers;
     private String judged = "";
     private boolean heldBack;
 
@@ -51,19 +51,19 @@ public final class PolicySwitchovers {
     private record Objection(String text, Map<String, String> details) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public PolicySwitchovers(
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             FleetBudget fleet,
             Refusals refusals,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.fleet = fleet;
         this.refusals = refusals;
-        this.since = new Timers(nanos);
+        this.timers = new Timers(nanoTime);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class PolicySwitchovers {
         if (!due(judgement.verdict())) {
             return;
         }
-        Optional<SwitchoverRequest> last = book.requests().switchover();
+        Optional<SwitchoverRequest> last = journalStore.requests().switchover();
         if (last.filter(request -> !request.hasEnded()).isPresent()) {
             return;
         }
@@ -93,7 +93,7 @@ public final class PolicySwitchovers {
         LOG.warnf(
                 "switchover by policy primary=%s verdict=%s reason=%s",
                 topology.primary(), judged, judgement.reason());
-        book.requests()
+        journalStore.requests()
                 .requestSwitchover(
                         SwitchoverRequest.byPolicy(UUID.randomUUID().toString(), judged, now()),
                         fleet.countingChange(new FleetLedger.Entry(context.spec().name(), now())));
@@ -110,7 +110,7 @@ public final class PolicySwitchovers {
      */
     private boolean due(Verdict verdict) {
         judged = verdict.label();
-        Duration lasts = since.track(this, judged);
+        Duration lasts = timers.track(this, judged);
         ClusterSpec.Failover failover = context.spec().failover();
         ClusterSpec.Reaction reaction =
                 switch (verdict) {
@@ -131,7 +131,7 @@ public final class PolicySwitchovers {
         if (mode != ClusterSpec.Mode.AUTOMATIC) {
             return against("failover.mode is " + mode.name().toLowerCase(Locale.ROOT));
         }
-        return book.requests()
+        return journalStore.requests()
                 .holdInForce(now())
                 .flatMap(hold -> against(hold.describe()))
                 .or(() -> last.flatMap(this::tooSoonObjection))
@@ -148,7 +148,7 @@ public final class PolicySwitchovers {
      */
     private Optional<Objection> tooSoonObjection(SwitchoverRequest last) {
         Duration block = context.spec().failover().blockAfter();
-        Duration rest = last.epoch() == null || block.compareTo(REST) < 0 ? REST : block;
+        Duration rest = last.epoch() == null || block.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : block;
         if (last.because() == null || now().isAfter(last.asked().plus(rest))) {
             return Optional.empty();
         }

@@ -19,11 +19,11 @@ public final class SwitchoverAnswers {
     private static final Logger LOG = Logger.getLogger(SwitchoverAnswers.class);
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
 
-    public SwitchoverAnswers(RecoveryContext context, JournalStore book) {
+    public SwitchoverAnswers(RecoveryContext context, JournalStore journalStore) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
     }
 
     /**
@@ -33,7 +33,7 @@ public final class SwitchoverAnswers {
     public void storeResult(SwitchoverRequest request, Topology topology) {
         Epoch begun = request.epoch();
         String givenUpFor =
-                book.epochs().stream()
+                journalStore.epochs().stream()
                         .filter(record -> record.epoch().equals(begun))
                         .findFirst()
                         .map(EpochRecord::journal)
@@ -41,7 +41,7 @@ public final class SwitchoverAnswers {
                         .orElse(null);
         SwitchoverRequest ended = request.ended(topology, givenUpFor);
         LOG.infof("switchover ended state=%s reason=%s", ended.state(), ended.reason());
-        book.requests().storeResult(ended);
+        journalStore.requests().storeResult(ended);
     }
 
     /**
@@ -53,7 +53,7 @@ public final class SwitchoverAnswers {
     public boolean completeIfDryRunOrFailed(
             SwitchoverRequest request, Epoch epoch, SwitchoverReport report) {
         if (request.dryRun()) {
-            book.requests()
+            journalStore.requests()
                     .storeResult(
                             request.endedWithoutChange(
                                     SwitchoverRequest.State.CHECKED, null, report));
@@ -70,7 +70,7 @@ public final class SwitchoverAnswers {
     public void refuse(
             SwitchoverRequest request, Epoch epoch, String why, @Nullable SwitchoverReport report) {
         LOG.warnf("switchover refused cause=%s report=%s", why, report);
-        book.requests()
+        journalStore.requests()
                 .storeResult(
                         request.endedWithoutChange(SwitchoverRequest.State.REFUSED, why, report));
         context.publishRefusal(

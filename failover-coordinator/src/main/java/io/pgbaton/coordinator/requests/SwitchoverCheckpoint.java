@@ -26,12 +26,12 @@ final class SwitchoverCheckpoint {
     static final Duration LIMIT = Duration.ofMinutes(1);
 
     /** The wait after which the requester is shown that the request has been picked up. */
-    static final Duration SLOW = Duration.ofSeconds(2);
+    static final Duration PROGRESS_DELAY = Duration.ofSeconds(2);
 
     private final String request;
     private final Epoch epoch;
     private final SwitchoverReport report;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final long started;
     private final Thread thread;
 
@@ -39,15 +39,15 @@ final class SwitchoverCheckpoint {
      * Starts the checkpoints on another thread.
      *
      * @param report a pre-flight report in which every check has passed
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     SwitchoverCheckpoint(
-            NodeAccess access, String request, SwitchoverReport report, LongSupplier nanos) {
+            NodeAccess access, String request, SwitchoverReport report, LongSupplier nanoTime) {
         this.request = request;
         this.epoch = access.promise().epoch();
         this.report = report;
-        this.nanos = nanos;
-        this.started = nanos.getAsLong();
+        this.nanoTime = nanoTime;
+        this.started = nanoTime.getAsLong();
         this.thread = Thread.ofVirtual().name("checkpoint").start(() -> run(access, report));
     }
 
@@ -66,7 +66,7 @@ final class SwitchoverCheckpoint {
     }
 
     boolean isSlow() {
-        return elapsed().compareTo(SLOW) >= 0;
+        return elapsed().compareTo(PROGRESS_DELAY) >= 0;
     }
 
     /** Returns the pre-flight report, with a note on what the request is waiting for. */
@@ -80,7 +80,7 @@ final class SwitchoverCheckpoint {
     }
 
     private Duration elapsed() {
-        return Duration.ofNanos(nanos.getAsLong() - started);
+        return Duration.ofNanos(nanoTime.getAsLong() - started);
     }
 
     private static void run(NodeAccess access, SwitchoverReport report) {

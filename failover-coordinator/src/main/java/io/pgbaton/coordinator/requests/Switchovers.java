@@ -51,30 +51,30 @@ final class Switchovers {
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
     private final SwitchoverAnswers answers;
     private final ReadinessWatch readiness;
     private final DisturbanceWait disturbance;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private @Nullable SwitchoverCheckpoint checkpoint;
     private @Nullable TransactionWait wait;
 
     Switchovers(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             PoolPauses pauses,
             ReadinessWatch readiness,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses = pauses;
-        this.answers = new SwitchoverAnswers(context, book);
+        this.answers = new SwitchoverAnswers(context, journalStore);
         this.readiness = readiness;
-        this.disturbance = new DisturbanceWait(nanos);
-        this.nanos = nanos;
+        this.disturbance = new DisturbanceWait(nanoTime);
+        this.nanoTime = nanoTime;
     }
 
     /** Refuses any due switchover request, because a journal is open. */
@@ -86,7 +86,7 @@ final class Switchovers {
 
     /** Refuses any due switchover request with the given reason. */
     void refuse(Epoch epoch, String why) {
-        book.requests()
+        journalStore.requests()
                 .switchover()
                 .filter(request -> request.due(now()))
                 .ifPresent(request -> answers.refuse(request, epoch, why, null));
@@ -99,7 +99,7 @@ final class Switchovers {
      * @return the outcome, if a switchover was begun
      */
     Optional<Outcome> handleRequest(Topology topology, Judgement judgement, Evidence evidence) {
-        Optional<SwitchoverRequest> request = book.requests().switchover();
+        Optional<SwitchoverRequest> request = journalStore.requests().switchover();
         if (request.isEmpty() || request.get().state().over()) {
             return Optional.empty();
         }
@@ -112,12 +112,12 @@ final class Switchovers {
         }
         if (disturbance.wasOvertaken(request.get().id(), topology.epoch())
                 || (checkpoint != null && !checkpoint.epoch().equals(topology.epoch()))) {
-            answers.refuse(request.get(), topology.epoch(), DisturbanceWait.OVERTAKEN, null);
+            answers.refuse(request.get(), topology.epoch(), DisturbanceWait.FAILOVER_MEANWHILE, null);
             return Optional.empty();
         }
         if (checkpoint != null && checkpoint.isRunning()) {
             if (checkpoint.isSlow() && !request.get().wasStarted()) {
-                book.requests()
+                journalStore.requests()
                         .storeResult(request.get().waitingForTransactions(checkpoint.report()));
             }
             return Optional.empty();
@@ -169,7 +169,7 @@ final class Switchovers {
     }
 
     private NodeAccess access(Topology topology) {
-        return context.access(new Promise(topology.epoch(), book.token()));
+        return context.access(new Promise(topology.epoch(), journalStore.token()));
     }
 
     /**
@@ -195,17 +195,17 @@ final class Switchovers {
             return Optional.empty();
         }
         Optional<String> bound =
-                book.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
+                journalStore.requests().majorUpgrade().flatMap(MajorUpgrade::switchoverBlocker);
         if (request.because() == null && bound.isPresent()) {
             answers.refuse(request, topology.epoch(), bound.get(), null);
             return Optional.empty();
         }
-        Hold hold = book.requests().holdInForce(now()).orElse(null);
+        Hold hold = journalStore.requests().holdInForce(now()).orElse(null);
         Preflight preflight =
                 new Preflight(
                         context.spec(),
                         topology,
-                        Quorum.rules(topology, book.epochs()),
+                        Quorum.rules(topology, journalStore.epochs()),
                         evidence,
                         judgement,
                         hold,
@@ -237,7 +237,7 @@ final class Switchovers {
         }
         // A primary that is not healthy may have a full disk, on which a checkpoint can crash it.
         if (checkpoint == null && healthy) {
-            checkpoint = new SwitchoverCheckpoint(access(topology), request.id(), report, nanos);
+            checkpoint = new SwitchoverCheckpoint(access(topology), request.id(), report, nanoTime);
             return Optional.empty();
         }
         RecoveryContext paced = context.pacedFor(evidence);
@@ -255,7 +255,7 @@ final class Switchovers {
                     "starting switchover from=%s to=%s author=%s",
                     report.from(), report.to(), request.author());
             return Optional.of(
-                    new Switchover(paced, book, pauses).begin(request, report, drain.get()));
+                    new Switchover(paced, journalStore, pauses).begin(request, report, drain.get()));
         } catch (SwitchoverAborted e) {
             if (!waitsAfter(e.getCause(), request, topology)) {
                 answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
@@ -310,7 +310,7 @@ final class Switchovers {
             if (waiting.shouldKeepWaiting()) {
                 // The stored limits show the requester and a successor how long the request may
                 // wait.
-                book.requests()
+                journalStore.requests()
                         .storeResult(
                                 request.withDrainOptions(context.spec().drain().optionsFor(request))
                                         .waitingForTransactions(report));
@@ -358,7 +358,7 @@ final class Switchovers {
                         .map(ClusterSpec.Node::name)
                         .filter(node -> evidence.state(node).isPresent())
                         .toList();
-        return new StorageCheck(context, new Promise(topology.epoch(), book.token()), there);
+        return new StorageCheck(context, new Promise(topology.epoch(), journalStore.token()), there);
     }
 
     private Instant now() {

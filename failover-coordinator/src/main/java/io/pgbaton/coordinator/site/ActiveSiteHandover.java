@@ -39,19 +39,19 @@ final class ActiveSiteHandover {
      * How long an approval of a request stays valid, in addition to the pause limit. If the other
      * site's pools have not paused by then, that site has aborted the switchover.
      */
-    private static final Duration ANSWER_HOLDS = Duration.ofSeconds(15);
+    private static final Duration APPROVAL_VALIDITY = Duration.ofSeconds(15);
 
     /** How long to wait for the baton to reach the other site. */
-    private static final Duration ARRIVAL = Duration.ofMillis(1500);
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofMillis(1500);
 
     /** How long to wait for the other site to take a baton that has arrived. */
     private static final Duration CLAIM = Duration.ofSeconds(8);
 
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final SiteContext site;
     private final OwnRestarts restarts;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
     private final DisturbanceWait disturbance = new DisturbanceWait(System::nanoTime);
 
     /** The ID of the last request that was answered in this term of the decider. */
@@ -74,55 +74,55 @@ final class ActiveSiteHandover {
      * Answers a new request from the other site, or starts the handover for an approved one. Called
      * while no journal is open.
      */
-    void runRound(Topology topology, SiteSnapshot sight) {
-        Optional<SiteNodeState> primary = sight.of(topology.primary());
+    void runRound(Topology topology, SiteSnapshot snapshot) {
+        Optional<SiteNodeState> primary = snapshot.of(topology.primary());
         SiteNote.Request request =
-                primary.flatMap(look -> look.note(SiteNote.Request.class)).orElse(null);
+                primary.flatMap(state -> state.note(SiteNote.Request.class)).orElse(null);
         if (request == null) {
             return;
         }
         boolean known = request.id().equals(answered);
         if (known && preparation != null && preparation.isRunning()) {
-            since.postpone(this, approvalHolds());
+            timers.postpone(this, approvalHolds());
         }
-        if (known && agreed && !since.isDue(this)) {
-            site.looks().pollFaster();
+        if (known && agreed && !timers.isDue(this)) {
+            site.poller().pollFaster();
             if (request.paused()) {
                 agreed = false;
-                begin(request, topology, sight);
+                begin(request, topology, snapshot);
             }
         } else if (!known
                 && !request.paused()
-                && primary.flatMap(look -> look.note(SiteNote.Answer.class))
+                && primary.flatMap(state -> state.note(SiteNote.Answer.class))
                         .filter(answer -> answer.id().equals(request.id()))
                         .isEmpty()) {
-            List<SwitchoverReport.Check> checks = checks(request, topology, sight);
+            List<SwitchoverReport.Check> checks = checks(request, topology, snapshot);
             if (disturbance.wasOvertaken(request.id(), topology.epoch())) {
                 checks =
                         List.of(
                                 new SwitchoverReport.Check(
-                                        "primary", false, DisturbanceWait.OVERTAKEN));
+                                        "primary", false, DisturbanceWait.FAILOVER_MEANWHILE));
             } else if (SiteChecks.mayPassSoon(checks)
                     && disturbance.shouldWait(request.id(), topology.epoch())) {
                 return;
             }
             answered = request.id();
             agreed = !request.dryRun() && checks.stream().allMatch(SwitchoverReport.Check::passed);
-            since.postpone(this, approvalHolds());
+            timers.postpone(this, approvalHolds());
             preparation = agreed ? new HandoverPreparation(site, topology) : null;
             writeAnswer(topology, request, checks, preparation);
         }
     }
 
     private Duration approvalHolds() {
-        return ANSWER_HOLDS.plus(site.spec().drain().pauseTimeout());
+        return APPROVAL_VALIDITY.plus(site.spec().drain().pauseTimeout());
     }
 
     private List<SwitchoverReport.Check> checks(
-            SiteNote.Request request, Topology topology, SiteSnapshot sight) {
+            SiteNote.Request request, Topology topology, SiteSnapshot snapshot) {
         Judgement judgement =
                 Judge.judge(site.spec(), topology, site.decider().evidence().snapshot());
-        return site.checks(sight, topology)
+        return site.checks(snapshot, topology)
                 .forActiveSite(request, judgement, site.recovery().restart().unavailableReason());
     }
 
@@ -131,7 +131,7 @@ final class ActiveSiteHandover {
             Topology topology,
             SiteNote.Request request,
             List<SwitchoverReport.Check> checks,
-            @Nullable HandoverPreparation first) {
+            @Nullable HandoverPreparation preparation) {
         site.runInBackground(
                 "answer " + request.id() + request.paused(),
                 Duration.ZERO,
@@ -139,7 +139,7 @@ final class ActiveSiteHandover {
                     Consumer<List<SwitchoverReport.Check>> answer =
                             more -> {
                                 try {
-                                    site.looks()
+                                    site.poller()
                                             .write(
                                                     topology.primary(),
                                                     new SiteNote.Answer(
@@ -155,14 +155,14 @@ final class ActiveSiteHandover {
                                 }
                             };
                     answer.accept(
-                            first == null
+                            preparation == null
                                     ? HandoverPreparation.checkPrivilege(site, topology)
-                                    : first.run(request.id(), answer));
+                                    : preparation.run(request.id(), answer));
                 });
     }
 
-    private void begin(SiteNote.Request request, Topology topology, SiteSnapshot sight) {
-        List<SwitchoverReport.Check> checks = checks(request, topology, sight);
+    private void begin(SiteNote.Request request, Topology topology, SiteSnapshot snapshot) {
+        List<SwitchoverReport.Check> checks = checks(request, topology, snapshot);
         if (!checks.stream().allMatch(SwitchoverReport.Check::passed)) {
             writeAnswer(topology, request, checks, null);
             return;
@@ -175,7 +175,7 @@ final class ActiveSiteHandover {
                             paced,
                             site.decider().drainPlan(site.spec()),
                             preparation == null ? null : preparation.waitedFrom());
-            new Handover(paced, site.book(), site.pauses())
+            new Handover(paced, site.journalStore(), site.pauses())
                     .begin(topology, site.sites().other(), request.author(), drain);
         } catch (SwitchoverAborted e) {
             writeAnswer(
@@ -196,23 +196,23 @@ final class ActiveSiteHandover {
      * @return the remote nodes that prevent either site from becoming active, with the reasons
      */
     Map<String, String> continueHandover(Journal open) {
-        Duration lasts = since.track(Journal.GIVING, open.epoch());
+        Duration lasts = timers.track(Journal.GIVING, open.epoch());
         Baton baton = new Baton(open.epoch(), site.sites().other());
         Predicate<SiteSnapshot> arrived =
-                sight ->
-                        sight.remoteNodes().values().stream()
-                                .anyMatch(look -> baton.equals(look.baton()));
+                snapshot ->
+                        snapshot.remoteNodes().values().stream()
+                                .anyMatch(state -> baton.equals(state.baton()));
         Predicate<SiteSnapshot> taken =
-                sight -> site.roleInputs(sight).role() != SiteReport.Role.GIVES;
-        SiteSnapshot sight = site.looks().await(arrived.or(taken), LOOK);
-        boolean there = arrived.test(sight);
-        if (there && sight.of(open.oldPrimary()).filter(look -> !look.standby()).isPresent()) {
+                snapshot -> site.roleInputs(snapshot).role() != SiteReport.Role.GIVES;
+        SiteSnapshot snapshot = site.poller().await(arrived.or(taken), POLL_INTERVAL);
+        boolean there = arrived.test(snapshot);
+        if (there && snapshot.of(open.oldPrimary()).filter(state -> !state.standby()).isPresent()) {
             restarts.restartFenced(open.oldPrimary());
         }
-        if (taken.test(site.looks().await(taken, there ? LOOK : Duration.ZERO))
-                || lasts.compareTo(there ? CLAIM : ARRIVAL) < 0) {
+        if (taken.test(site.poller().await(taken, there ? POLL_INTERVAL : Duration.ZERO))
+                || lasts.compareTo(there ? CLAIM : ARRIVAL_TIMEOUT) < 0) {
             return Map.of();
         }
-        return new Handover(site.recovery(), site.book(), site.pauses()).stayActive(open);
+        return new Handover(site.recovery(), site.journalStore(), site.pauses()).stayActive(open);
     }
 }

@@ -79,7 +79,7 @@ final class HandoverPreparation {
             TransactionWait wait =
                     new TransactionWait(
                             site.recovery()
-                                    .access(new Promise(topology.epoch(), site.book().token())),
+                                    .access(new Promise(topology.epoch(), site.journalStore().token())),
                             request,
                             topology.primary(),
                             plan.timeout());
@@ -97,7 +97,7 @@ final class HandoverPreparation {
     }
 
     private void checkpoint() {
-        try (Session primary = site.looks().open(topology.primary())) {
+        try (Session primary = site.poller().open(topology.primary())) {
             primary.query("checkpoint", CHECKPOINT);
         } catch (NodeException e) {
             LOG.warnf("checkpoint before the site switchover failed cause=%s", e.getMessage());
@@ -109,8 +109,8 @@ final class HandoverPreparation {
      * queried.
      */
     static List<SwitchoverReport.Check> checkPrivilege(SiteContext site, Topology topology) {
-        try (Session primary = site.looks().open(topology.primary())) {
-            if (primary.query("select pg_has_role('pg_checkpoint', 'usage')", NodePoller.PATIENCE)
+        try (Session primary = site.poller().open(topology.primary())) {
+            if (primary.query("select pg_has_role('pg_checkpoint', 'usage')", NodePoller.TIMEOUT)
                     .isTrue()) {
                 return List.of();
             }

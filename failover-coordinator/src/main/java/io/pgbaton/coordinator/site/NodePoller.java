@@ -32,20 +32,20 @@ import org.jboss.logging.Logger;
  */
 final class NodePoller implements AutoCloseable {
     /** The timeout for a connection or statement that may cross the link to the other site. */
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final Logger LOG = Logger.getLogger(NodePoller.class);
-    private static final Duration CALM = Duration.ofMillis(250);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** The poll interval while clients are paused. */
-    private static final Duration HURRIED = Duration.ofMillis(20);
+    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
 
     /** How long a node's last response remains valid, unless the node is known to be down. */
     static final Duration COUNTS = Duration.ofSeconds(3);
 
     private final ClusterSpec spec;
     private final NodeDialer dialer;
-    private final Runnable news;
+    private final Runnable onChange;
     private final List<Thread> threads = new ArrayList<>();
     private final Map<String, Answer> answers = new HashMap<>();
     private final Set<String> refusing = new HashSet<>();
@@ -54,18 +54,18 @@ final class NodePoller implements AutoCloseable {
     private volatile long hurriedUntil = System.nanoTime();
     private volatile boolean closed;
 
-    private record Answer(SiteNodeState look, long nanos) {}
+    private record Answer(SiteNodeState state, long nanos) {}
 
     /**
      * Starts polling all nodes.
      *
-     * @param news called when a node responds for the first time, or when its site notes have
+     * @param onChange called when a node responds for the first time, or when its site notes have
      *     changed
      */
-    NodePoller(ClusterSpec spec, NodeDialer dialer, Runnable news) {
+    NodePoller(ClusterSpec spec, NodeDialer dialer, Runnable onChange) {
         this.spec = spec;
         this.dialer = dialer;
-        this.news = news;
+        this.onChange = onChange;
         for (ClusterSpec.Node node : spec.allNodes()) {
             unasked.add(node.name());
             threads.add(
@@ -79,13 +79,13 @@ final class NodePoller implements AutoCloseable {
         return dialer.connect(
                 spec.nodeOrThrow(node).address(),
                 Login.readOnly(spec.credentials().control(), ControlSession.DATABASE),
-                PATIENCE);
+                TIMEOUT);
     }
 
     /** Writes a site note on a primary, in a new session. */
     void write(String primary, SiteNote note) throws NodeException {
         try (Session session = open(primary)) {
-            Notes.write(session, note, PATIENCE);
+            Notes.write(session, note, TIMEOUT);
         }
     }
 
@@ -99,16 +99,16 @@ final class NodePoller implements AutoCloseable {
                 spec.nodes().stream()
                         .map(node -> answers.get(node.name()))
                         .filter(Objects::nonNull)
-                        .map(answer -> answer.look().system())
+                        .map(answer -> answer.state().system())
                         .collect(Collectors.toSet());
         boolean homeAsked = spec.nodes().stream().noneMatch(node -> unasked.contains(node.name()));
         Map<String, SiteNodeState> looks = new HashMap<>();
         answers.forEach(
                 (node, answer) -> {
-                    if (systems.isEmpty() ? homeAsked : systems.contains(answer.look().system())) {
-                        promised.merge(node, answer.look().promise(), Promise::max);
+                    if (systems.isEmpty() ? homeAsked : systems.contains(answer.state().system())) {
+                        promised.merge(node, answer.state().promise(), Promise::max);
                         if (now - answer.nanos() < COUNTS.toNanos()) {
-                            looks.put(node, answer.look());
+                            looks.put(node, answer.state());
                         }
                     }
                 });
@@ -128,14 +128,14 @@ final class NodePoller implements AutoCloseable {
      * Polls at the short interval until the condition holds or the timeout expires, and returns the
      * state of the nodes at that time.
      */
-    synchronized SiteSnapshot await(Predicate<SiteSnapshot> so, Duration bound) {
+    synchronized SiteSnapshot await(Predicate<SiteSnapshot> condition, Duration bound) {
         long deadline = System.nanoTime() + bound.toNanos();
         while (true) {
             pollFaster();
-            SiteSnapshot sight = currentState();
+            SiteSnapshot snapshot = currentState();
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-            if (left <= 0 || so.test(sight)) {
-                return sight;
+            if (left <= 0 || condition.test(snapshot)) {
+                return snapshot;
             }
             try {
                 wait(left);
@@ -149,11 +149,11 @@ final class NodePoller implements AutoCloseable {
     private void watch(ClusterSpec.Node node) {
         while (!closed) {
             try (Session session = open(node.name())) {
-                SiteNodeQuery query = new SiteNodeQuery(session, PATIENCE);
+                SiteNodeQuery query = new SiteNodeQuery(session, TIMEOUT);
                 while (!closed) {
                     answered(node.name(), query.look());
                     LockSupport.parkNanos(
-                            (System.nanoTime() - hurriedUntil < 0 ? HURRIED : CALM).toNanos());
+                            (System.nanoTime() - hurriedUntil < 0 ? FAST_POLL_INTERVAL : POLL_INTERVAL).toNanos());
                 }
             } catch (NodeException e) {
                 LOG.debugf("node poll failed node=%s cause=%s", node.name(), e.getMessage());
@@ -163,20 +163,20 @@ final class NodePoller implements AutoCloseable {
                         "node poll failed node=%s cause=%s", node.name(), Failures.reason(e, LOG));
                 failed(node.name(), NodeException.Kind.SQL);
             }
-            LockSupport.parkNanos(CALM.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
-    private void answered(String node, SiteNodeState look) {
+    private void answered(String node, SiteNodeState state) {
         Answer before;
         synchronized (this) {
-            before = answers.put(node, new Answer(look, System.nanoTime()));
+            before = answers.put(node, new Answer(state, System.nanoTime()));
             refusing.remove(node);
             unasked.remove(node);
             notifyAll();
         }
-        if (before == null || !before.look().notes().equals(look.notes())) {
-            news.run();
+        if (before == null || !before.state().notes().equals(state.notes())) {
+            onChange.run();
         }
     }
 
@@ -189,7 +189,7 @@ final class NodePoller implements AutoCloseable {
         if (how == NodeException.Kind.REFUSED || how == NodeException.Kind.RESTARTING) {
             answers.computeIfPresent(
                     node,
-                    (name, last) -> new Answer(last.look(), System.nanoTime() - COUNTS.toNanos()));
+                    (name, last) -> new Answer(last.state(), System.nanoTime() - COUNTS.toNanos()));
         }
         notifyAll();
     }

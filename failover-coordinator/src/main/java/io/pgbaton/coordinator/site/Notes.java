@@ -62,7 +62,7 @@ final class Notes {
      * Writes a note on a primary, in a commit that waits for no standby. Fails if the primary is
      * fenced.
      */
-    static void write(Session primary, SiteNote note, Duration patience) throws NodeException {
+    static void write(Session primary, SiteNote note, Duration timeout) throws NodeException {
         String kind =
                 KINDS.entrySet().stream()
                         .filter(known -> known.getValue().isInstance(note))
@@ -72,7 +72,7 @@ final class Notes {
         primary.query(
                 "set synchronous_commit = local; insert into pgbaton.site_note values (%s, %s) on conflict (kind) do update set note = excluded.note"
                         .formatted(Sql.literal(kind), Sql.literal(Json.write(note))),
-                patience);
+                timeout);
     }
 
     /**

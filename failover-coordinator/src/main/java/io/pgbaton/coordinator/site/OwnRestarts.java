@@ -19,10 +19,10 @@ import org.jboss.logging.Logger;
 final class OwnRestarts {
 
     private static final Logger LOG = Logger.getLogger(OwnRestarts.class);
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private final SiteContext site;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
 
     private final Set<String> tried = new HashSet<>();
 
@@ -36,10 +36,10 @@ final class OwnRestarts {
     }
 
     /** Restarts a standby that cannot follow the remote primary with its current data. */
-    void restartDiverged(String node, Rejoin.How cure) {
+    void restartDiverged(String node, Rejoin.How repair) {
         // Only the node's host can determine whether a rewind helps. If one restart has not
         // fixed the node, it needs a re-clone.
-        boolean copied = cure == Rejoin.How.RECLONED || (since.isDue(node) && !tried.add(node));
+        boolean copied = repair == Rejoin.How.RECLONED || (timers.isDue(node) && !tried.add(node));
         boolean asks = copied && site.spec().rejoin().reclone() != ClusterSpec.Reclone.AUTOMATIC;
         later(
                 node,
@@ -55,20 +55,20 @@ final class OwnRestarts {
      * primary or follows it. A later problem is unrelated to those restarts.
      */
     void markRejoined(String node) {
-        since.postpone(node, Duration.ZERO);
+        timers.postpone(node, Duration.ZERO);
         tried.remove(node);
         Alert.ofNode(site.recovery(), node, AlertKind.RESTART_NEEDED).clear();
     }
 
     private void later(String node, String ill, String option, Optional<String> forbidden) {
-        if (!since.claimIfDue(node, AGAIN)) {
+        if (!timers.claimIfDue(node, RETRY_INTERVAL)) {
             return;
         }
         Thread.ofVirtual()
                 .name("restart-" + node)
                 .start(
                         () -> {
-                            Optional<String> trouble =
+                            Optional<String> problem =
                                     forbidden.or(
                                             () ->
                                                     site.recovery()
@@ -76,8 +76,8 @@ final class OwnRestarts {
                                                             .run(site.spec().nodeOrThrow(node)));
                             LOG.infof(
                                     "restart attempted because the node %s node=%s error=%s",
-                                    ill, node, trouble.orElse("none"));
-                            trouble.ifPresent(
+                                    ill, node, problem.orElse("none"));
+                            problem.ifPresent(
                                     why ->
                                             Alert.ofNode(
                                                             site.recovery(),

@@ -21,45 +21,45 @@ final class SiteActivationHandler {
     private static final Logger LOG = Logger.getLogger(SiteActivationHandler.class);
 
     private final SiteContext site;
-    private final StandbySiteTakeover taking;
-    private final Timers since = new Timers(System::nanoTime);
+    private final StandbySiteTakeover takeover;
+    private final Timers timers = new Timers(System::nanoTime);
 
-    SiteActivationHandler(SiteContext site, StandbySiteTakeover taking) {
+    SiteActivationHandler(SiteContext site, StandbySiteTakeover takeover) {
         this.site = site;
-        this.taking = taking;
+        this.takeover = takeover;
     }
 
     /** Performs the next step of the current request, if there is one. */
-    void advance(SiteReport.Role role, Topology topology, SiteSnapshot sight) {
-        SiteStore book = site.book().site();
-        SiteActivationRequest order =
-                book.takeRequest().filter(known -> !known.hasEnded()).orElse(null);
-        if (order == null) {
+    void advance(SiteReport.Role role, Topology topology, SiteSnapshot snapshot) {
+        SiteStore siteStore = site.journalStore().site();
+        SiteActivationRequest request =
+                siteStore.takeRequest().filter(known -> !known.hasEnded()).orElse(null);
+        if (request == null) {
             return;
         }
-        boolean open = site.book().openJournal().isPresent();
+        boolean open = site.journalStore().openJournal().isPresent();
         boolean serves =
                 role == SiteReport.Role.SERVES && !site.spec().isRemote(topology.primary());
-        SiteActivationRequest.Force force = order.force();
-        if (order.expired(site.now())) {
-            book.answer(
-                    order.ended(
+        SiteActivationRequest.Force force = request.force();
+        if (request.expired(site.now())) {
+            siteStore.answer(
+                    request.ended(
                             SiteActivationRequest.State.REFUSED,
                             "the request expired before a coordinator started it"));
         } else if (serves && !open) {
-            book.answer(
-                    order.ended(
+            siteStore.answer(
+                    request.ended(
                             SiteActivationRequest.State.DONE,
                             "site %s is%s active: %s is the primary in epoch %s"
                                     .formatted(
                                             site.sites().here(),
-                                            order.waiting() ? " already" : "",
+                                            request.waiting() ? " already" : "",
                                             topology.primary(),
                                             topology.epoch())));
-        } else if (!order.waiting()) {
+        } else if (!request.waiting()) {
             if (role != SiteReport.Role.SERVES && !open) {
-                book.answer(
-                        order.ended(
+                siteStore.answer(
+                        request.ended(
                                 SiteActivationRequest.State.GIVEN_UP,
                                 "the latest epoch is %s, with primary %s (%s)"
                                         .formatted(
@@ -68,12 +68,12 @@ final class SiteActivationHandler {
                                                 topology.why())));
             }
         } else if (force != null && !serves) {
-            force(order, force, topology, sight);
+            force(request, force, topology, snapshot);
         } else if (force == null && role == SiteReport.Role.FOLLOWS && !open) {
-            taking.checkAndStart(order, topology, sight);
+            takeover.checkAndStart(request, topology, snapshot);
         } else {
-            book.answer(
-                    order.ended(
+            siteStore.answer(
+                    request.ended(
                             SiteActivationRequest.State.REFUSED,
                             role == SiteReport.Role.WAITS
                                     ? "site %s is unreachable; if you are sure that it is not active, add --force --reason TEXT"
@@ -83,37 +83,37 @@ final class SiteActivationHandler {
     }
 
     private void force(
-            SiteActivationRequest order,
+            SiteActivationRequest request,
             SiteActivationRequest.Force force,
             Topology topology,
-            SiteSnapshot sight) {
+            SiteSnapshot snapshot) {
         // A remote node that appears to accept writes may have responded just before its site
         // was lost. Wait until responses from before the request have expired.
         boolean stale =
-                since.track(this, order.id()).compareTo(NodePoller.COUNTS) <= 0
-                        && sight.remoteNodes().values().stream()
+                timers.track(this, request.id()).compareTo(NodePoller.COUNTS) <= 0
+                        && snapshot.remoteNodes().values().stream()
                                 .anyMatch(SiteNodeState::acceptsWrites);
-        if (stale || !sight.unasked().isEmpty()) {
+        if (stale || !snapshot.unasked().isEmpty()) {
             return;
         }
         SiteActivationRequest checked =
-                order.withChecks(site.checks(sight, topology).forForcedTakeover(force));
-        site.book().site().answer(checked);
+                request.withChecks(site.checks(snapshot, topology).forForcedTakeover(force));
+        site.journalStore().site().answer(checked);
         if (checked.hasEnded()) {
             return;
         }
         String why =
                 "site %s forced to become active by %s: %s"
-                        .formatted(site.sites().here(), order.author(), force.reason());
+                        .formatted(site.sites().here(), request.author(), force.reason());
         LOG.warn(why);
         Epoch known =
-                Collections.max(List.of(sight.newest(), site.roleInputs(sight).otherSiteEpoch()));
-        SiteTaking begun = new SiteTaking(site.recovery(), site.book(), site.sites());
+                Collections.max(List.of(snapshot.newest(), site.roleInputs(snapshot).otherSiteEpoch()));
+        SiteTaking begun = new SiteTaking(site.recovery(), site.journalStore(), site.sites());
         if (site.spec().isRemote(topology.primary())) {
-            begun.beginForcedFailover(known, sight.candidates().keySet(), why);
+            begun.beginForcedFailover(known, snapshot.candidates().keySet(), why);
         } else {
             begun.forceStayActive(known, why);
         }
-        site.book().site().record(sight::withStartTimes);
+        site.journalStore().site().record(snapshot::withStartTimes);
     }
 }

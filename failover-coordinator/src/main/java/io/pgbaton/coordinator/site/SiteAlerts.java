@@ -33,25 +33,25 @@ import org.jspecify.annotations.Nullable;
  * decision depends on it.
  */
 final class SiteAlerts {
-    private static final Duration EVERY = Duration.ofSeconds(3);
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
 
     /**
      * How long the other site must be unreachable before an alert is raised, so that a brief link
      * outage raises none.
      */
-    private static final Duration SILENCE = Duration.ofSeconds(15);
+    private static final Duration SILENCE_THRESHOLD = Duration.ofSeconds(15);
 
     /**
      * How long a node must lag before an alert is raised, so that a restart, or a rewind after a
      * change of site, raises none.
      */
-    private static final Duration BEHIND = Duration.ofSeconds(30);
+    private static final Duration LAG_ALERT_DELAY = Duration.ofSeconds(30);
 
     /** How often the standby site tells the active one whether it could take over. */
     private static final Duration TAKEOVER_NOTE = Duration.ofSeconds(15);
 
     /** The alerts that the coordinator keeps maintaining while this is the standby site. */
-    private static final Set<AlertKind> OF_A_FOLLOWER =
+    private static final Set<AlertKind> STANDBY_SITE_ALERTS =
             Set.of(
                     AlertKind.SITE_SILENT,
                     AlertKind.SITE_BEHIND,
@@ -61,13 +61,13 @@ final class SiteAlerts {
                     AlertKind.NOT_READY);
 
     /** The coordinator's own alerts about backups, which it checks only at the active site. */
-    private static final Set<AlertKind> OF_BACKUPS =
+    private static final Set<AlertKind> BACKUP_ALERTS =
             Set.of(AlertKind.ARCHIVE_NOT_GRANTED, AlertKind.NO_BACKUP_SCHEDULER);
 
     private final SiteContext site;
     private final BiFunction<Topology, SiteSnapshot, TakeoverReadiness> ownReadiness;
-    private final Timers since = new Timers(System::nanoTime);
-    private final Timers told = new Timers(AlertClock.of(System::nanoTime));
+    private final Timers timers = new Timers(System::nanoTime);
+    private final Timers reportTimers = new Timers(AlertClock.of(System::nanoTime));
 
     /**
      * @param ownReadiness determines whether this site, as the standby site, could become active
@@ -79,20 +79,20 @@ final class SiteAlerts {
     }
 
     /** Updates the status report and the alerts. Called in every round. */
-    void updateReportAndAlerts(SiteReport.Role role, Topology topology, SiteSnapshot sight) {
-        both(sight);
-        SiteReport before = site.book().site().report().orElse(null);
+    void updateReportAndAlerts(SiteReport.Role role, Topology topology, SiteSnapshot snapshot) {
+        both(snapshot);
+        SiteReport before = site.journalStore().site().report().orElse(null);
         boolean news = before == null || before.role() != role;
-        if (!sight.unasked().isEmpty() || !(since.claimIfDue(this, EVERY) || news)) {
+        if (!snapshot.unasked().isEmpty() || !(timers.claimIfDue(this, INTERVAL) || news)) {
             return;
         }
         // Reload from etcd, because the nodes write their rejoin records themselves.
-        site.book().load();
-        List<String> own = SiteReports.describeDivergedData(site.book().site().rejoins());
+        site.journalStore().load();
+        List<String> own = SiteReports.describeDivergedData(site.journalStore().site().rejoins());
         List<String> lost = new ArrayList<>(own);
-        Optional<SiteNodeState> primary = sight.of(topology.primary());
+        Optional<SiteNodeState> primary = snapshot.of(topology.primary());
         List<String> noted =
-                primary.flatMap(look -> look.note(SiteNote.Lost.class))
+                primary.flatMap(state -> state.note(SiteNote.Lost.class))
                         .map(SiteNote.Lost::lines)
                         .orElse(List.of());
         if (role == SiteReport.Role.SERVES) {
@@ -100,19 +100,19 @@ final class SiteAlerts {
         } else if (role == SiteReport.Role.FOLLOWS && primary.isPresent() && !noted.equals(own)) {
             site.runInBackground(
                     "lost",
-                    EVERY,
-                    () -> site.looks().write(topology.primary(), new SiteNote.Lost(own)));
+                    INTERVAL,
+                    () -> site.poller().write(topology.primary(), new SiteNote.Lost(own)));
         }
         SiteReport report =
                 SiteReports.of(
-                        sight,
+                        snapshot,
                         role,
                         topology,
                         lost,
-                        takeover(role, topology, sight),
+                        takeover(role, topology, snapshot),
                         before,
                         site.now());
-        site.book().site().report(report);
+        site.journalStore().site().report(report);
         silent(report);
         behind(report, topology);
         stands(
@@ -126,28 +126,28 @@ final class SiteAlerts {
 
     /** The standby site determines its readiness, and passes it on through the primary. */
     private @Nullable TakeoverReadiness takeover(
-            SiteReport.Role role, Topology topology, SiteSnapshot sight) {
-        Optional<SiteNodeState> primary = sight.of(topology.primary());
+            SiteReport.Role role, Topology topology, SiteSnapshot snapshot) {
+        Optional<SiteNodeState> primary = snapshot.of(topology.primary());
         if (role == SiteReport.Role.SERVES) {
-            return primary.flatMap(look -> look.note(SiteNote.Takeover.class))
+            return primary.flatMap(state -> state.note(SiteNote.Takeover.class))
                     .filter(
                             note ->
                                     note.site().equals(site.sites().other())
-                                            && !sight.remoteNodes().isEmpty())
+                                            && !snapshot.remoteNodes().isEmpty())
                     .map(note -> note.readiness().asOf(site.now()))
                     .orElseGet(() -> TakeoverReadiness.unreported(site.now()));
         }
         if (role != SiteReport.Role.FOLLOWS) {
             return null;
         }
-        TakeoverReadiness own = ownReadiness.apply(topology, sight);
+        TakeoverReadiness own = ownReadiness.apply(topology, snapshot);
         if (primary.filter(SiteNodeState::acceptsWrites).isPresent()
-                && site.book().openJournal().isEmpty()) {
+                && site.journalStore().openJournal().isEmpty()) {
             site.runInBackground(
                     "takeover",
                     TAKEOVER_NOTE,
                     () ->
-                            site.looks()
+                            site.poller()
                                     .write(
                                             topology.primary(),
                                             new SiteNote.Takeover(site.sites().here(), own)));
@@ -164,8 +164,8 @@ final class SiteAlerts {
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             FiringAlert alert = store.read(entry, FiringAlert.class).value();
             // The backup-scheduler maintains its own alerts.
-            if ((AlertKind.Page.ALERTS.describes(alert) || AlertKind.anyMatches(OF_BACKUPS, alert))
-                    && !AlertKind.anyMatches(OF_A_FOLLOWER, alert)
+            if ((AlertKind.Page.ALERTS.describes(alert) || AlertKind.anyMatches(BACKUP_ALERTS, alert))
+                    && !AlertKind.anyMatches(STANDBY_SITE_ALERTS, alert)
                     && !FollowerWatch.ownsAlert(alert.alert())) {
                 site.recovery().events().clearAlert(alert.subject(), alert.alert());
             }
@@ -182,9 +182,9 @@ final class SiteAlerts {
                 .forEach(kind -> Alert.ofCluster(context, kind).clear());
     }
 
-    private void both(SiteSnapshot sight) {
-        List<String> here = writing(sight.localNodes());
-        List<String> there = writing(sight.remoteNodes());
+    private void both(SiteSnapshot snapshot) {
+        List<String> here = writing(snapshot.localNodes());
+        List<String> there = writing(snapshot.remoteNodes());
         stands(
                 AlertKind.TWO_SITES_SERVE,
                 !here.isEmpty() && !there.isEmpty(),
@@ -205,10 +205,10 @@ final class SiteAlerts {
     }
 
     private void silent(SiteReport report) {
-        Duration lasts = told.track(AlertKind.SITE_SILENT, report.otherAnswers() ? null : true);
+        Duration lasts = reportTimers.track(AlertKind.SITE_SILENT, report.otherAnswers() ? null : true);
         if (report.otherAnswers()) {
             Alert.ofCluster(site.recovery(), AlertKind.SITE_SILENT).clear();
-        } else if (lasts.compareTo(SILENCE) >= 0) {
+        } else if (lasts.compareTo(SILENCE_THRESHOLD) >= 0) {
             boolean follows = report.role() == SiteReport.Role.FOLLOWS;
             stands(
                     AlertKind.SITE_SILENT,
@@ -228,8 +228,8 @@ final class SiteAlerts {
         boolean known = report.otherAnswers();
         List<String> nodes =
                 known ? SiteReports.describeLaggingNodes(report, site.spec(), topology) : List.of();
-        Duration lasts = told.track(AlertKind.SITE_BEHIND, nodes.isEmpty() ? null : true);
-        if (known && (nodes.isEmpty() || lasts.compareTo(BEHIND) >= 0)) {
+        Duration lasts = reportTimers.track(AlertKind.SITE_BEHIND, nodes.isEmpty() ? null : true);
+        if (known && (nodes.isEmpty() || lasts.compareTo(LAG_ALERT_DELAY) >= 0)) {
             boolean whole =
                     report.standbySiteLag(report.at())
                             .filter(age -> age.compareTo(site.sites().maxLag()) <= 0)
@@ -251,9 +251,9 @@ final class SiteAlerts {
                         + until.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void stands(AlertKind kind, boolean stands, Severity severity, String text) {
+    private void stands(AlertKind kind, boolean persists, Severity severity, String text) {
         Alert alert = Alert.ofCluster(site.recovery(), kind);
-        if (stands) {
+        if (persists) {
             alert.raise(severity, text);
         } else {
             alert.clear();

@@ -21,9 +21,9 @@ import org.jboss.logging.Logger;
 record SiteContext(
         DeciderContext decider,
         RecoveryContext recovery,
-        JournalStore book,
-        NodePoller looks,
-        BackgroundTasks chores) {
+        JournalStore journalStore,
+        NodePoller poller,
+        BackgroundTasks tasks) {
     ClusterSpec spec() {
         return recovery.spec();
     }
@@ -40,20 +40,20 @@ record SiteContext(
      * Returns the inputs that determine this site's role: the given state of the nodes, and the
      * etcd keys as last read.
      */
-    SiteRole roleInputs(SiteSnapshot sight) {
+    SiteRole roleInputs(SiteSnapshot snapshot) {
         return new SiteRole(
-                sight,
-                book.topology().orElse(null),
-                book.openJournal().orElse(null),
-                book.highestPossiblePromise().epoch(),
-                book.site().record().orElse(null));
+                snapshot,
+                journalStore.topology().orElse(null),
+                journalStore.openJournal().orElse(null),
+                journalStore.highestPossiblePromise().epoch(),
+                journalStore.site().record().orElse(null));
     }
 
-    SiteChecks checks(SiteSnapshot sight, Topology topology) {
+    SiteChecks checks(SiteSnapshot snapshot, Topology topology) {
         return new SiteChecks(
-                sight,
+                snapshot,
                 topology,
-                book.requests().holdInForce(now()).orElse(null),
+                journalStore.requests().holdInForce(now()).orElse(null),
                 decider.pools().reachabilityByPool());
     }
 
@@ -72,7 +72,7 @@ record SiteContext(
      * ended less than {@code again} ago.
      */
     void runInBackground(String what, Duration again, NodeWork work) {
-        chores.runInBackground(
+        tasks.runInBackground(
                 what,
                 again,
                 () -> {

@@ -41,19 +41,19 @@ public final class SiteEngine implements Engine {
      * How long a normally transient role must last before it is reported. The first polls of a
      * decider's term, and those of a site that is booting, end within this time.
      */
-    private static final Duration UNSURE = Duration.ofSeconds(3);
+    private static final Duration TRANSITION_GRACE = Duration.ofSeconds(3);
 
     private final SiteContext site;
     private final Supplier<ActiveSiteEngine> homes;
-    private final StandbySiteMaintenance far;
+    private final StandbySiteMaintenance remoteMaintenance;
     private final OwnRestarts restarts;
-    private final ActiveSiteHandover giving;
-    private final StandbySiteDuties following;
-    private final StandbySiteTakeover taking;
-    private final SiteActivationHandler orders;
-    private final SiteAlerts news;
-    private final Timers since = new Timers(System::nanoTime);
-    private ActiveSiteEngine home;
+    private final ActiveSiteHandover handover;
+    private final StandbySiteDuties standbyDuties;
+    private final StandbySiteTakeover takeover;
+    private final SiteActivationHandler activations;
+    private final SiteAlerts siteAlerts;
+    private final Timers timers = new Timers(System::nanoTime);
+    private ActiveSiteEngine activeSite;
     private Refusals refusals;
     private SiteReport.@Nullable Role last;
 
@@ -66,36 +66,36 @@ public final class SiteEngine implements Engine {
     public SiteEngine(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             Supplier<ActiveSiteEngine> homes) {
         this.site =
                 new SiteContext(
                         decider,
                         context,
-                        book,
+                        journalStore,
                         new NodePoller(context.spec(), decider.dialer(), decider.evidence()::wake),
                         new BackgroundTasks());
         ReadinessWatch readiness =
                 new ReadinessWatch(
                         context.withDialer(decider.dialer()), AlertClock.of(System::nanoTime));
         this.homes = homes;
-        this.home = homes.get();
-        this.refusals = new Refusals(context, book);
-        this.far = new StandbySiteMaintenance(site);
+        this.activeSite = homes.get();
+        this.refusals = new Refusals(context, journalStore);
+        this.remoteMaintenance = new StandbySiteMaintenance(site);
         this.restarts = new OwnRestarts(site);
-        this.giving = new ActiveSiteHandover(site, restarts);
-        this.following = new StandbySiteDuties(site, restarts, readiness);
-        this.taking = new StandbySiteTakeover(site, readiness, following::findings);
-        this.orders = new SiteActivationHandler(site, taking);
-        this.news = new SiteAlerts(site, following::takeover);
+        this.handover = new ActiveSiteHandover(site, restarts);
+        this.standbyDuties = new StandbySiteDuties(site, restarts, readiness);
+        this.takeover = new StandbySiteTakeover(site, readiness, standbyDuties::findings);
+        this.activations = new SiteActivationHandler(site, takeover);
+        this.siteAlerts = new SiteAlerts(site, standbyDuties::takeover);
     }
 
     /**
      * Resolves any remaining alerts about sites, for a cluster whose file no longer declares a
      * second site.
      */
-    public static void clearSiteAlerts(RecoveryContext context, JournalStore book) {
-        if (book.site().report().isPresent()) {
+    public static void clearSiteAlerts(RecoveryContext context, JournalStore journalStore) {
+        if (journalStore.site().report().isPresent()) {
             SiteAlerts.clearSiteAlerts(context);
         }
     }
@@ -107,28 +107,28 @@ public final class SiteEngine implements Engine {
 
     @Override
     public void publishTopology(Topology topology) {
-        home.publishTopology(topology);
+        activeSite.publishTopology(topology);
     }
 
     @Override
     public List<Login> warmLogins() {
-        return home.warmLogins();
+        return activeSite.warmLogins();
     }
 
     @Override
     public boolean wasHealthy() {
-        return last == SiteReport.Role.SERVES ? home.wasHealthy() : last == SiteReport.Role.FOLLOWS;
+        return last == SiteReport.Role.SERVES ? activeSite.wasHealthy() : last == SiteReport.Role.FOLLOWS;
     }
 
     @Override
     public void adopt() {
-        SiteRole standing = site.roleInputs(site.looks().currentState());
+        SiteRole roleInputs = site.roleInputs(site.poller().currentState());
         Sites sites = site.sites();
-        if (standing.role() == SiteReport.Role.REPLACED) {
-            following.fenceAndBecomeStandbySite(standing);
-        } else if (sites.owns(Epoch.FIRST) || !standing.ownEpoch().equals(Epoch.NONE)) {
-            home.adopt();
-        } else if (standing.sight().unasked().isEmpty()) {
+        if (roleInputs.role() == SiteReport.Role.REPLACED) {
+            standbyDuties.fenceAndBecomeStandbySite(roleInputs);
+        } else if (sites.owns(Epoch.FIRST) || !roleInputs.ownEpoch().equals(Epoch.NONE)) {
+            activeSite.adopt();
+        } else if (roleInputs.snapshot().unasked().isEmpty()) {
             refusals.report(
                     Epoch.FIRST,
                     Veto.NOT_ADOPTABLE,
@@ -144,18 +144,18 @@ public final class SiteEngine implements Engine {
      */
     @Override
     public void runRound(Topology topology, @Nullable Journal open) {
-        SiteRole before = site.roleInputs(site.looks().currentState());
+        SiteRole before = site.roleInputs(site.poller().currentState());
         step(before, topology);
-        SiteRole after = site.roleInputs(site.looks().currentState());
+        SiteRole after = site.roleInputs(site.poller().currentState());
         while (before.role() != after.role()) {
             before = after;
             step(before, topology());
-            after = site.roleInputs(site.looks().currentState());
+            after = site.roleInputs(site.poller().currentState());
         }
         SiteReport.Role role = after.role();
         if (role != SiteReport.Role.WAITS || isStuckInTransition(role)) {
-            orders.advance(role, topology(), after.sight());
-            news.updateReportAndAlerts(role, topology(), after.sight());
+            activations.advance(role, topology(), after.snapshot());
+            siteAlerts.updateReportAndAlerts(role, topology(), after.snapshot());
         }
     }
 
@@ -163,23 +163,23 @@ public final class SiteEngine implements Engine {
      * Returns whether this site has been in a normally transient role for long enough to report it.
      */
     private boolean isStuckInTransition(SiteReport.Role role) {
-        return since.timeInState(this, role).compareTo(UNSURE) > 0;
+        return timers.timeInState(this, role).compareTo(TRANSITION_GRACE) > 0;
     }
 
-    private void step(SiteRole standing, Topology topology) {
-        SiteReport.Role role = standing.role();
+    private void step(SiteRole roleInputs, Topology topology) {
+        SiteReport.Role role = roleInputs.role();
         enter(role);
-        SiteSnapshot sight = standing.sight();
+        SiteSnapshot snapshot = roleInputs.snapshot();
         switch (role) {
-            case SERVES -> serves(topology, standing.open(), sight);
-            case GIVES -> gives(Objects.requireNonNull(standing.open()));
-            case REPLACED -> replaced(standing, topology);
-            case FOLLOWS -> follows(topology, sight);
+            case SERVES -> serves(topology, roleInputs.open(), snapshot);
+            case GIVES -> gives(Objects.requireNonNull(roleInputs.open()));
+            case REPLACED -> replaced(roleInputs, topology);
+            case FOLLOWS -> follows(topology, snapshot);
             case WAITS -> waits(topology);
         }
         if (role != SiteReport.Role.SERVES
                 && (role != SiteReport.Role.WAITS || isStuckInTransition(role))) {
-            home.refuse(
+            activeSite.refuse(
                     topology,
                     "site %s is not the active site; see pgbaton site status"
                             .formatted(site.sites().here()));
@@ -187,48 +187,48 @@ public final class SiteEngine implements Engine {
     }
 
     private void enter(SiteReport.Role role) {
-        since.track(this, role);
+        timers.track(this, role);
         if (role == last) {
             return;
         }
         LOG.infof("site role changed site=%s role=%s", site.sites().here(), role);
-        refusals = new Refusals(site.recovery(), site.book());
+        refusals = new Refusals(site.recovery(), site.journalStore());
         if (role == SiteReport.Role.FOLLOWS) {
-            home.close();
-            home = homes.get();
-            following.resetMonitoring();
-            news.clearActiveSiteAlerts();
+            activeSite.close();
+            activeSite = homes.get();
+            standbyDuties.resetMonitoring();
+            siteAlerts.clearActiveSiteAlerts();
         }
         last = role;
     }
 
-    private void serves(Topology topology, @Nullable Journal open, SiteSnapshot sight) {
-        if (!sight.localNodes().isEmpty()) {
-            site.book().site().record(sight::withStartTimes);
+    private void serves(Topology topology, @Nullable Journal open, SiteSnapshot snapshot) {
+        if (!snapshot.localNodes().isEmpty()) {
+            site.journalStore().site().record(snapshot::withStartTimes);
         }
-        home.runRound(topology, open);
+        activeSite.runRound(topology, open);
         Topology sealed = topology();
         boolean behind =
-                site.book()
+                site.journalStore()
                         .notices()
                         .refusal()
                         .filter(refusal -> refusal.veto().equals(Refusal.ETCD_BEHIND))
                         .isPresent();
-        if (site.book().openJournal().isEmpty() && !behind && !spec().isRemote(sealed.primary())) {
-            far.runRound(sealed, sight);
-            returned(sealed, sight);
-            giving.runRound(sealed, sight);
+        if (site.journalStore().openJournal().isEmpty() && !behind && !spec().isRemote(sealed.primary())) {
+            remoteMaintenance.runRound(sealed, snapshot);
+            returned(sealed, snapshot);
+            handover.runRound(sealed, snapshot);
         }
     }
 
-    private void returned(Topology topology, SiteSnapshot sight) {
-        Set<String> nodes = sight.nodesSharingHistory(topology);
+    private void returned(Topology topology, SiteSnapshot snapshot) {
+        Set<String> nodes = snapshot.nodesSharingHistory(topology);
         nodes.forEach(restarts::markRejoined);
-        site.book().site().record(record -> record.withRejoined(nodes));
+        site.journalStore().site().record(record -> record.withRejoined(nodes));
     }
 
     private void gives(Journal open) {
-        Map<String, String> against = giving.continueHandover(open);
+        Map<String, String> against = handover.continueHandover(open);
         if (!against.isEmpty()) {
             refusals.report(
                     open.epoch(),
@@ -239,7 +239,7 @@ public final class SiteEngine implements Engine {
         }
     }
 
-    private void replaced(SiteRole standing, Topology topology) {
+    private void replaced(SiteRole roleInputs, Topology topology) {
         if (isStuckInTransition(SiteReport.Role.REPLACED)) {
             refusals.report(
                     topology.epoch(),
@@ -248,18 +248,18 @@ public final class SiteEngine implements Engine {
                             .formatted(site.sites().other()),
                     Map.of());
         }
-        following.fenceAndBecomeStandbySite(standing);
+        standbyDuties.fenceAndBecomeStandbySite(roleInputs);
     }
 
-    private void follows(Topology topology, SiteSnapshot sight) {
-        if (taking.tryTakeBaton(topology, sight)) {
+    private void follows(Topology topology, SiteSnapshot snapshot) {
+        if (takeover.tryTakeBaton(topology, snapshot)) {
             return;
         }
-        site.book()
+        site.journalStore()
                 .openJournal()
-                .ifPresent(open -> taking.abortIfRefusedOrLate(open, topology, sight));
-        following.runRound(topology, sight);
-        returned(topology(), sight);
+                .ifPresent(open -> takeover.abortIfRefusedOrLate(open, topology, snapshot));
+        standbyDuties.runRound(topology, snapshot);
+        returned(topology(), snapshot);
     }
 
     private void waits(Topology topology) {
@@ -274,13 +274,13 @@ public final class SiteEngine implements Engine {
     }
 
     private Topology topology() {
-        return site.book().topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return site.journalStore().topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 
     @Override
     public void close() {
-        site.chores().close();
-        site.looks().close();
-        home.close();
+        site.tasks().close();
+        site.poller().close();
+        activeSite.close();
     }
 }

@@ -19,7 +19,7 @@ import java.util.Objects;
  * nothing on the node.
  */
 final class SiteNodeQuery {
-    private static final String ONCE =
+    private static final String IDENTITY =
             """
             select (select system_identifier::text from pg_control_system()) as system,
                    extract(epoch from pg_postmaster_start_time())::text as started,
@@ -43,19 +43,19 @@ final class SiteNodeQuery {
             "select epoch, site from pgbaton.site order by epoch desc limit 1";
 
     private final Session session;
-    private final Duration patience;
+    private final Duration timeout;
     private final Rows once;
     private boolean noted;
 
-    SiteNodeQuery(Session session, Duration patience) throws NodeException {
+    SiteNodeQuery(Session session, Duration timeout) throws NodeException {
         this.session = session;
-        this.patience = patience;
-        this.once = session.query(ONCE, patience);
+        this.timeout = timeout;
+        this.once = session.query(IDENTITY, timeout);
     }
 
     SiteNodeState look() throws NodeException {
         List<Rows> answers =
-                session.query(noted ? List.of(STATE, BATON, Notes.ALL) : List.of(STATE), patience);
+                session.query(noted ? List.of(STATE, BATON, Notes.ALL) : List.of(STATE), timeout);
         Rows state = answers.getFirst();
         if (!noted && state.isTrue(0, "noted")) {
             noted = true;

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 final class SiteSlots {
     private static final String OTHER_SITE = Sql.literal(SlotNames.OTHER_SITE);
 
-    private static final String WAITS_AT =
+    private static final String NEEDED_POSITION =
             """
             select greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())::text from pg_stat_activity
              where backend_type = 'startup' and wait_event in ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')
@@ -42,7 +42,7 @@ final class SiteSlots {
                 select pg_replication_slot_advance(slot_name, '%2$s') from pg_replication_slots where slot_name = %1$s and restart_lsn < '%2$s'
                 """
                         .formatted(OTHER_SITE, needed),
-                NodePoller.PATIENCE);
+                NodePoller.TIMEOUT);
     }
 
     /**
@@ -58,7 +58,7 @@ final class SiteSlots {
                                 far.stream()
                                         .map(node -> Sql.literal(SlotNames.of(epoch, node.name())))
                                         .collect(Collectors.joining(", "))),
-                NodePoller.PATIENCE);
+                NodePoller.TIMEOUT);
     }
 
     /**
@@ -70,7 +70,7 @@ final class SiteSlots {
         standby.query(
                 "select pg_drop_replication_slot(slot_name) from pg_replication_slots where slot_name = "
                         + OTHER_SITE,
-                NodePoller.PATIENCE);
+                NodePoller.TIMEOUT);
     }
 
     /**
@@ -79,13 +79,13 @@ final class SiteSlots {
      * reveal this if the primary created it after removing that segment.
      */
     static boolean needsRemovedWal(Session standby, Session primary) throws NodeException {
-        String wanted = standby.query(WAITS_AT, NodePoller.PATIENCE).single();
+        String wanted = standby.query(NEEDED_POSITION, NodePoller.TIMEOUT).single();
         // Before PostgreSQL 17, pg_walfile_name assigns a segment's first byte to the previous one.
         return wanted != null
                 && primary.query(
                                 "select min(substr(name, 9) collate \"C\") > substr(pg_walfile_name(%s::pg_lsn + 1), 9) from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'"
                                         .formatted(Sql.literal(wanted)),
-                                NodePoller.PATIENCE)
+                                NodePoller.TIMEOUT)
                         .isTrue();
     }
 
@@ -93,6 +93,6 @@ final class SiteSlots {
         node.query(
                 "select pg_drop_replication_slot(slot_name) from pg_replication_slots where not active and substring(slot_name from '^pgbaton_([0-9]{1,15})_')::bigint <= "
                         + epoch,
-                NodePoller.PATIENCE);
+                NodePoller.TIMEOUT);
     }
 }

@@ -36,15 +36,15 @@ import org.jboss.logging.Logger;
  */
 final class StandbySiteDuties {
     private static final Logger LOG = Logger.getLogger(StandbySiteDuties.class);
-    private static final Duration AGAIN = Duration.ofSeconds(2);
-    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final SiteContext site;
     private final OwnRestarts restarts;
     private final ReadinessWatch readiness;
     private final ParameterMaintenance parameters;
-    private FollowerWatch parts;
+    private FollowerWatch componentWatch;
 
     StandbySiteDuties(SiteContext site, OwnRestarts restarts, ReadinessWatch readiness) {
         this.site = site;
@@ -53,10 +53,10 @@ final class StandbySiteDuties {
         this.parameters =
                 new ParameterMaintenance(
                         site.recovery().withDialer(site.decider().dialer()),
-                        site.book(),
-                        site.chores(),
+                        site.journalStore(),
+                        site.tasks(),
                         site.decider().views());
-        this.parts = watch(site);
+        this.componentWatch = watch(site);
     }
 
     private static FollowerWatch watch(SiteContext site) {
@@ -68,17 +68,17 @@ final class StandbySiteDuties {
      * that are already firing stay open, and the new monitoring resolves them.
      */
     void resetMonitoring() {
-        parts = watch(site);
+        componentWatch = watch(site);
     }
 
     /** Returns the problems found with pgbaton's own components at this site. */
     List<Finding> findings(Topology followed) {
-        return parts.findings(followed);
+        return componentWatch.findings(followed);
     }
 
     /** Returns whether this site could become active now. */
-    TakeoverReadiness takeover(Topology followed, SiteSnapshot sight) {
-        return site.checks(sight, followed)
+    TakeoverReadiness takeover(Topology followed, SiteSnapshot snapshot) {
+        return site.checks(snapshot, followed)
                 .takeover(
                         readiness.lastResult(),
                         readiness.lastCheckedAt().orElse(null),
@@ -91,38 +91,38 @@ final class StandbySiteDuties {
      * be read. Called when the other site has begun a later epoch, and this site was active or has
      * no topology.
      */
-    void fenceAndBecomeStandbySite(SiteRole standing) {
-        SiteStore book = site.book().site();
-        book.record(record -> record.replaced(standing.otherSiteEpoch()));
-        stopWrites(standing.sight());
+    void fenceAndBecomeStandbySite(SiteRole roleInputs) {
+        SiteStore siteStore = site.journalStore().site();
+        siteStore.record(record -> record.replaced(roleInputs.otherSiteEpoch()));
+        stopWrites(roleInputs.snapshot());
         Function<SiteSnapshot, Optional<SiteNote.Serving>> sealed =
-                sight ->
-                        sight.otherSiteNote()
+                snapshot ->
+                        snapshot.otherSiteNote()
                                 .filter(
                                         note ->
                                                 note.topology()
                                                                 .epoch()
-                                                                .compareTo(standing.ownEpoch())
+                                                                .compareTo(roleInputs.ownEpoch())
                                                         > 0);
-        sealed.apply(site.looks().await(sight -> sealed.apply(sight).isPresent(), LOOK))
+        sealed.apply(site.poller().await(snapshot -> sealed.apply(snapshot).isPresent(), POLL_INTERVAL))
                 .ifPresent(
                         note -> {
-                            site.book().load();
-                            SiteRecord record = book.record().orElse(SiteRecord.NONE);
+                            site.journalStore().load();
+                            SiteRecord record = siteStore.record().orElse(SiteRecord.NONE);
                             // This site's etcd may be empty and its nodes down. Then only the
                             // other site's note shows that this site was once active.
-                            if (note.left() != null || !standing.ownEpoch().equals(Epoch.NONE)) {
+                            if (note.left() != null || !roleInputs.ownEpoch().equals(Epoch.NONE)) {
                                 record =
                                         record.withBranchPoint(
                                                 site.spec().nodes().stream()
                                                         .map(ClusterSpec.Node::name)
                                                         .toList(),
-                                                divergence(standing, note));
+                                                divergence(roleInputs, note));
                             }
                             LOG.warnf(
                                     "now the standby site, following site=%s epoch=%s",
                                     site.sites().other(), note.topology().epoch());
-                            book.adoptOtherSitesTopology(
+                            siteStore.adoptOtherSitesTopology(
                                     note.topology(), record.witnessedBy(Map.of()));
                             site.recovery().publishTopology(note.topology());
                         });
@@ -132,8 +132,8 @@ final class StandbySiteDuties {
      * Returns where the other site's WAL diverged from this site's. If the other site reports no
      * such fork, timeline 0 is recorded, because no local timeline is known to be shared.
      */
-    private static SiteRecord.BranchPoint divergence(SiteRole standing, SiteNote.Serving note) {
-        Journal open = standing.open();
+    private static SiteRecord.BranchPoint divergence(SiteRole roleInputs, SiteNote.Serving note) {
+        Journal open = roleInputs.open();
         return new SiteRecord.BranchPoint(
                 note.topology().epoch(),
                 Objects.requireNonNullElse(note.left(), new Fork(0, Lsn.ZERO, null)),
@@ -141,54 +141,54 @@ final class StandbySiteDuties {
     }
 
     /** Runs one round of the standby site's work, while the other site is active. */
-    void runRound(Topology followed, SiteSnapshot sight) {
+    void runRound(Topology followed, SiteSnapshot snapshot) {
         Optional<SiteNote.Serving> note =
-                sight.otherSiteNote()
+                snapshot.otherSiteNote()
                         .filter(
                                 theirs ->
                                         theirs.topology().epoch().compareTo(followed.epoch()) >= 0);
         Topology topology = note.map(SiteNote.Serving::topology).orElse(followed);
-        SiteStore book = site.book().site();
+        SiteStore siteStore = site.journalStore().site();
         boolean later = topology.epoch().compareTo(followed.epoch()) > 0;
         boolean other =
                 !Notes.equalAsJson(topology, followed)
-                        || (note.isPresent() && site.book().requests().staleCopyFlag().isPresent());
-        if (later || (other && site.book().openJournal().isEmpty())) {
-            book.adoptOtherSitesTopology(
-                    topology, book.record().orElse(SiteRecord.NONE).withAstray(Map.of()));
+                        || (note.isPresent() && site.journalStore().requests().staleCopyFlag().isPresent());
+        if (later || (other && site.journalStore().openJournal().isEmpty())) {
+            siteStore.adoptOtherSitesTopology(
+                    topology, siteStore.record().orElse(SiteRecord.NONE).withAstray(Map.of()));
             site.recovery().publishTopology(topology);
         }
-        Set<String> following = sight.nodesSharingHistory(topology);
+        Set<String> following = snapshot.nodesSharingHistory(topology);
 
-        note.map(sight::stillDiverged)
+        note.map(snapshot::stillDiverged)
                 .ifPresent(
-                        astray -> {
-                            book.record(record -> record.withAstray(astray));
+                        diverged -> {
+                            siteStore.record(record -> record.withAstray(diverged));
                             // Restart nodes only while the remote primary responds: a restarted
                             // node needs it, and cannot take over in the meantime.
-                            if (sight.of(topology.primary()).isPresent()) {
-                                astray.forEach(
-                                        (node, cure) ->
-                                                sight.of(node)
+                            if (snapshot.of(topology.primary()).isPresent()) {
+                                diverged.forEach(
+                                        (node, repair) ->
+                                                snapshot.of(node)
                                                         .ifPresent(
-                                                                look ->
+                                                                state ->
                                                                         restarts.restartDiverged(
-                                                                                node, cure)));
+                                                                                node, repair)));
                             }
                         });
-        stopWrites(sight);
+        stopWrites(snapshot);
         following.forEach(
                 node ->
                         site.runInBackground(
                                 "release " + node,
-                                SLOTS_AGAIN,
+                                SLOT_CHECK_INTERVAL,
                                 () -> {
-                                    try (Session session = site.looks().open(node)) {
+                                    try (Session session = site.poller().open(node)) {
                                         SiteSlots.dropOldSlots(session, topology.epoch());
                                     }
                                 }));
-        if (site.book().openJournal().isEmpty()) {
-            parts.check(topology);
+        if (site.journalStore().openJournal().isEmpty()) {
+            componentWatch.check(topology);
             // The remote decider's token is unknown here, and setting parameters raises no promise.
             parameters.maintain(new Promise(topology.epoch(), Long.MAX_VALUE));
         }
@@ -209,20 +209,20 @@ final class StandbySiteDuties {
      * Fences the local nodes that accept writes, and restarts those that are already fenced. Each
      * is fenced under its own current promise, because this site has no epoch of its own to use.
      */
-    private void stopWrites(SiteSnapshot sight) {
-        sight.localNodes()
+    private void stopWrites(SiteSnapshot snapshot) {
+        snapshot.localNodes()
                 .forEach(
-                        (node, look) -> {
-                            if (look.acceptsWrites()) {
+                        (node, state) -> {
+                            if (state.acceptsWrites()) {
                                 site.runInBackground(
                                         "fence " + node,
-                                        AGAIN,
+                                        RETRY_INTERVAL,
                                         () ->
-                                                new SqlFence(site.recovery().access(look.promise()))
+                                                new SqlFence(site.recovery().access(state.promise()))
                                                         .fence(
                                                                 node,
-                                                                site.chores()::shouldContinue));
-                            } else if (!look.standby()) {
+                                                                site.tasks()::shouldContinue));
+                            } else if (!state.standby()) {
                                 restarts.restartFenced(node);
                             }
                         });

@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandbySiteMaintenance {
     private static final Logger LOG = Logger.getLogger(StandbySiteMaintenance.class);
-    private static final Duration SOON = Duration.ofMillis(200);
-    private static final Duration AGAIN = Duration.ofSeconds(2);
-    private static final Duration SEND_AGAIN = Duration.ofSeconds(1);
-    private static final Duration SLOTS_AGAIN = Duration.ofSeconds(5);
+    private static final Duration NOTE_INTERVAL = Duration.ofMillis(200);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration REPOINT_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final SiteContext site;
-    private final Map<String, DivergedNode> astray = new ConcurrentHashMap<>();
+    private final Map<String, DivergedNode> diverged = new ConcurrentHashMap<>();
 
     private final Map<String, String> logged = new ConcurrentHashMap<>();
 
@@ -50,45 +50,45 @@ final class StandbySiteMaintenance {
      * A remote node that cannot follow an epoch's primary with its current data, with the repair
      * that it needs and its replay position at the time.
      */
-    private record DivergedNode(Epoch epoch, Rejoin.How cure, Lsn at) {}
+    private record DivergedNode(Epoch epoch, Rejoin.How repair, Lsn at) {}
 
     StandbySiteMaintenance(SiteContext site) {
         this.site = site;
     }
 
     /** Runs one round of maintenance. Called while no journal is open. */
-    void runRound(Topology topology, SiteSnapshot sight) {
-        astray.entrySet()
+    void runRound(Topology topology, SiteSnapshot snapshot) {
+        diverged.entrySet()
                 .removeIf(
                         node ->
                                 !node.getValue().epoch().equals(topology.epoch())
-                                        || sight.of(node.getKey())
+                                        || snapshot.of(node.getKey())
                                                 .filter(
-                                                        look ->
-                                                                !look.replayed()
+                                                        state ->
+                                                                !state.replayed()
                                                                         .equals(
                                                                                 node.getValue()
                                                                                         .at()))
                                                 .isPresent());
         NodeAccess access =
-                site.recovery().access(new Promise(topology.epoch(), site.book().token()));
-        boolean told = writeNoteIfOutdated(topology, sight, access);
-        sight.remoteNodes()
+                site.recovery().access(new Promise(topology.epoch(), site.journalStore().token()));
+        boolean reported = writeNoteIfOutdated(topology, snapshot, access);
+        snapshot.remoteNodes()
                 .forEach(
-                        (node, look) -> {
-                            if (look.acceptsWrites()) {
+                        (node, state) -> {
+                            if (state.acceptsWrites()) {
                                 site.runInBackground(
                                         "fence " + node,
-                                        AGAIN,
+                                        RETRY_INTERVAL,
                                         () ->
                                                 new SqlFence(access)
                                                         .fence(
                                                                 node,
-                                                                site.chores()::shouldContinue));
+                                                                site.tasks()::shouldContinue));
                             }
                         });
         List<String> apart =
-                sight.remoteNodes().entrySet().stream()
+                snapshot.remoteNodes().entrySet().stream()
                         .filter(
                                 node ->
                                         node.getValue().standby()
@@ -101,7 +101,7 @@ final class StandbySiteMaintenance {
             // takes it from another session.
             site.runInBackground(
                     "send",
-                    SEND_AGAIN,
+                    REPOINT_INTERVAL,
                     () ->
                             apart.forEach(
                                     node ->
@@ -109,20 +109,20 @@ final class StandbySiteMaintenance {
                                                     access,
                                                     topology,
                                                     node,
-                                                    sight.of(node).orElseThrow().replayed())));
+                                                    snapshot.of(node).orElseThrow().replayed())));
         }
-        Lsn needed = oldestNeededLsn(topology, sight);
-        sight.localNodes()
+        Lsn needed = oldestNeededLsn(topology, snapshot);
+        snapshot.localNodes()
                 .keySet()
                 .forEach(
                         node ->
                                 site.runInBackground(
                                         "slots " + node,
-                                        SLOTS_AGAIN,
+                                        SLOT_CHECK_INTERVAL,
                                         () -> {
-                                            try (Session session = site.looks().open(node)) {
+                                            try (Session session = site.poller().open(node)) {
                                                 SiteSlots.retainWal(session, needed);
-                                                if (told && node.equals(topology.primary())) {
+                                                if (reported && node.equals(topology.primary())) {
                                                     SiteSlots.recreateRemoteSlots(
                                                             session,
                                                             topology.epoch(),
@@ -136,12 +136,12 @@ final class StandbySiteMaintenance {
      * Returns the oldest LSN that a remote node may still request, or zero unless all remote nodes
      * follow the primary.
      */
-    private Lsn oldestNeededLsn(Topology topology, SiteSnapshot sight) {
+    private Lsn oldestNeededLsn(Topology topology, SiteSnapshot snapshot) {
         return site.spec().remoteNodes().stream()
                 .map(
                         node ->
-                                sight.of(node.name())
-                                        .filter(look -> look.follows(topology.epoch(), node.name()))
+                                snapshot.of(node.name())
+                                        .filter(state -> state.follows(topology.epoch(), node.name()))
                                         .map(SiteNodeState::replayed)
                                         .orElse(Lsn.ZERO))
                 .min(Comparator.naturalOrder())
@@ -152,33 +152,33 @@ final class StandbySiteMaintenance {
      * Starts writing the note that describes this site's topology on the primary, if the note is
      * outdated. Returns true if no write is needed, or if the primary does not respond.
      */
-    private boolean writeNoteIfOutdated(Topology topology, SiteSnapshot sight, NodeAccess access) {
-        Map<String, Rejoin.How> cures = new TreeMap<>();
-        astray.forEach((node, found) -> cures.put(node, found.cure()));
-        Optional<SiteNodeState> primary = sight.of(topology.primary());
-        Optional<SiteNote.Serving> told =
-                primary.flatMap(look -> look.note(SiteNote.Serving.class));
+    private boolean writeNoteIfOutdated(Topology topology, SiteSnapshot snapshot, NodeAccess access) {
+        Map<String, Rejoin.How> repairs = new TreeMap<>();
+        diverged.forEach((node, found) -> repairs.put(node, found.repair()));
+        Optional<SiteNodeState> primary = snapshot.of(topology.primary());
+        Optional<SiteNote.Serving> reported =
+                primary.flatMap(state -> state.note(SiteNote.Serving.class));
         if (primary.isEmpty()
-                || told.filter(
+                || reported.filter(
                                 note ->
-                                        note.astray().equals(cures)
+                                        note.astray().equals(repairs)
                                                 && Notes.equalAsJson(note.topology(), topology))
                         .isPresent()) {
             return true;
         }
         site.runInBackground(
                 "note",
-                SOON,
+                NOTE_INTERVAL,
                 () -> {
-                    try (Session session = site.looks().open(topology.primary())) {
-                        if (told.isEmpty()) {
-                            session.query(Notes.TABLES, NodePoller.PATIENCE);
+                    try (Session session = site.poller().open(topology.primary())) {
+                        if (reported.isEmpty()) {
+                            session.query(Notes.TABLES, NodePoller.TIMEOUT);
                         }
                         Notes.write(
                                 session,
                                 new SiteNote.Serving(
-                                        topology, cures, findFork(session, topology, access)),
-                                NodePoller.PATIENCE);
+                                        topology, repairs, findFork(session, topology, access)),
+                                NodePoller.TIMEOUT);
                         SiteSlots.recreateRemoteSlots(
                                 session, topology.epoch(), site.spec().remoteNodes());
                     }
@@ -200,7 +200,7 @@ final class StandbySiteMaintenance {
                                                 site.spec().remoteNodes().stream()
                                                         .map(ClusterSpec.Node::name)
                                                         .toList()),
-                                NodePoller.PATIENCE)
+                                NodePoller.TIMEOUT)
                         .single();
         if (marked == null || topology.timeline() == 1) {
             return null;
@@ -208,7 +208,7 @@ final class StandbySiteMaintenance {
         try (Session replication = access.openReplication(topology.primary())) {
             Rows file =
                     replication.query(
-                            "TIMELINE_HISTORY " + topology.timeline(), NodePoller.PATIENCE);
+                            "TIMELINE_HISTORY " + topology.timeline(), NodePoller.TIMEOUT);
             return TimelineHistory.parse(topology.timeline(), file.text(0, "content"))
                     .switches()
                     .stream()
@@ -228,7 +228,7 @@ final class StandbySiteMaintenance {
                             Rejoin.How.RECLONED);
         }
         if (objection != null && objection.requiredRepair() != null) {
-            astray.put(node, new DivergedNode(topology.epoch(), objection.requiredRepair(), at));
+            diverged.put(node, new DivergedNode(topology.epoch(), objection.requiredRepair(), at));
         }
         String outcome = objection == null ? "repointed to " + topology.primary() : objection.why();
         if (!outcome.equals(logged.put(node, outcome))) {
@@ -241,8 +241,8 @@ final class StandbySiteMaintenance {
      * the check fails, so that no node is re-cloned without proof.
      */
     private boolean needsRemovedWal(String node, String primary) {
-        try (Session standby = site.looks().open(node);
-                Session source = site.looks().open(primary)) {
+        try (Session standby = site.poller().open(node);
+                Session source = site.poller().open(primary)) {
             return SiteSlots.needsRemovedWal(standby, source);
         } catch (NodeException e) {
             LOG.debugf("failed to check for missing WAL node=%s cause=%s", node, e.getMessage());

@@ -45,7 +45,7 @@ final class StandbySiteTakeover {
      * disturbance. This is shorter than the time that the command waits for the switchover to
      * start.
      */
-    private static final Duration ANSWER = DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
 
     /**
      * How long to wait for the baton while clients are paused, in addition to the other site's wait
@@ -59,12 +59,12 @@ final class StandbySiteTakeover {
      */
     private static final Duration SHUTDOWN = Duration.ofSeconds(5);
 
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final SiteContext site;
     private final ReadinessWatch readiness;
     private final Function<Topology, List<Finding>> parts;
-    private final Timers since = new Timers(System::nanoTime);
+    private final Timers timers = new Timers(System::nanoTime);
     private final DisturbanceWait disturbance = new DisturbanceWait(System::nanoTime);
     private String asked = "";
 
@@ -83,22 +83,22 @@ final class StandbySiteTakeover {
      * was taken, and the recovery at this site can begin.
      */
     boolean tryTakeBaton(Topology followed, SiteSnapshot seen) {
-        boolean awaits = site.book().openJournal().isPresent();
-        SiteSnapshot sight =
-                awaits ? site.looks().await(now -> !holders(followed, now).isEmpty(), LOOK) : seen;
-        SiteTaking taking = new SiteTaking(site.recovery(), site.book(), site.sites());
-        for (Map.Entry<String, Baton> holder : holders(followed, sight).entrySet()) {
+        boolean awaits = site.journalStore().openJournal().isPresent();
+        SiteSnapshot snapshot =
+                awaits ? site.poller().await(now -> !holders(followed, now).isEmpty(), POLL_INTERVAL) : seen;
+        SiteTaking taking = new SiteTaking(site.recovery(), site.journalStore(), site.sites());
+        for (Map.Entry<String, Baton> holder : holders(followed, snapshot).entrySet()) {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
             if (claimed.isPresent()) {
 
                 // Wait for the streams to end: a primary that shuts down first sends all its WAL
                 // to its standbys.
                 SiteSnapshot still =
-                        site.looks()
+                        site.poller()
                                 .await(
                                         now ->
                                                 now.candidates().values().stream()
-                                                        .allMatch(look -> look.slot() == null),
+                                                        .allMatch(state -> state.slot() == null),
                                         SHUTDOWN);
                 Set<String> standbys = new TreeSet<>(still.candidates().keySet());
                 standbys.add(holder.getKey());
@@ -112,19 +112,19 @@ final class StandbySiteTakeover {
         return false;
     }
 
-    private Map<String, Baton> holders(Topology followed, SiteSnapshot sight) {
+    private Map<String, Baton> holders(Topology followed, SiteSnapshot snapshot) {
         // Ignore a baton if an operator has since forced a later epoch at the other site: this
         // site would only be replaced again.
-        Epoch theirs = site.roleInputs(sight).otherSiteEpoch();
+        Epoch theirs = site.roleInputs(snapshot).otherSiteEpoch();
         Map<String, Baton> holders = new TreeMap<>();
-        sight.candidates()
+        snapshot.candidates()
                 .forEach(
-                        (node, look) -> {
-                            Baton baton = look.baton();
+                        (node, state) -> {
+                            Baton baton = state.baton();
                             if (baton != null
                                     && baton.epoch().compareTo(theirs) >= 0
                                     && baton.canBeTaken(
-                                            site.sites(), followed.epoch(), look.promise())) {
+                                            site.sites(), followed.epoch(), state.promise())) {
                                 holders.put(node, baton);
                             }
                         });
@@ -134,16 +134,16 @@ final class StandbySiteTakeover {
     /**
      * Runs the pre-flight checks of a request at both sites, and starts the switchover if all pass.
      */
-    void checkAndStart(SiteActivationRequest order, Topology followed, SiteSnapshot sight) {
-        boolean late = since.track(this, order.id()).compareTo(ANSWER) > 0;
-        if (!late && (!readiness.hasCheckedSince(order.id()) || !sight.unasked().isEmpty())) {
+    void checkAndStart(SiteActivationRequest request, Topology followed, SiteSnapshot snapshot) {
+        boolean late = timers.track(this, request.id()).compareTo(RESPONSE_TIMEOUT) > 0;
+        if (!late && (!readiness.hasCheckedSince(request.id()) || !snapshot.unasked().isEmpty())) {
             return;
         }
         List<SwitchoverReport.Check> checks =
                 new ArrayList<>(
-                        site.checks(sight, followed)
+                        site.checks(snapshot, followed)
                                 .forStandbySite(readiness.lastResult(), parts.apply(followed)));
-        boolean sent = asked.equals(order.id());
+        boolean sent = asked.equals(request.id());
         if (sent && !askedWith.stream().allMatch(SwitchoverReport.Check::passed)) {
             // The other site was asked for a dry run only, and would not hand over.
             checks = new ArrayList<>(askedWith);
@@ -151,30 +151,30 @@ final class StandbySiteTakeover {
         if (!sent
                 && !late
                 && SiteChecks.mayPassSoon(checks)
-                && disturbance.shouldWait(order.id(), followed.epoch())) {
+                && disturbance.shouldWait(request.id(), followed.epoch())) {
             return;
         }
         boolean dryRun =
-                order.dryRun() || !checks.stream().allMatch(SwitchoverReport.Check::passed);
-        if (sight.of(followed.primary()).filter(SiteNodeState::acceptsWrites).isEmpty()) {
-            site.book().site().answer(order.withChecks(checks));
+                request.dryRun() || !checks.stream().allMatch(SwitchoverReport.Check::passed);
+        if (snapshot.of(followed.primary()).filter(SiteNodeState::acceptsWrites).isEmpty()) {
+            site.journalStore().site().answer(request.withChecks(checks));
             return;
         }
         try {
             if (!sent) {
-                site.looks().write(followed.primary(), request(order, dryRun, false));
-                asked = order.id();
+                site.poller().write(followed.primary(), request(request, dryRun, false));
+                asked = request.id();
                 askedWith = List.copyOf(checks);
             }
-            Optional<SiteNote.Answer> answer = answer(order, followed, sight);
+            Optional<SiteNote.Answer> answer = answer(request, followed, snapshot);
             if (answer.filter(StandbySiteTakeover::isInterim).isPresent()) {
-                if (since.timeInState(this, order.id())
+                if (timers.timeInState(this, request.id())
                                 .compareTo(
-                                        ANSWER.plus(HandoverPreparation.CHECKPOINT)
+                                        RESPONSE_TIMEOUT.plus(HandoverPreparation.CHECKPOINT)
                                                 .plus(site.spec().drain().waitTimeout()))
                         <= 0) {
-                    if (!order.wasStarted()) {
-                        site.book().site().answer(order.preparing(answer.get().checks()));
+                    if (!request.wasStarted()) {
+                        site.journalStore().site().answer(request.preparing(answer.get().checks()));
                     }
                     return;
                 }
@@ -194,10 +194,10 @@ final class StandbySiteTakeover {
         } catch (NodeException e) {
             checks.add(new SwitchoverReport.Check("link", false, String.valueOf(e.getMessage())));
         }
-        SiteActivationRequest checked = order.withChecks(checks);
-        site.book().site().answer(checked);
+        SiteActivationRequest checked = request.withChecks(checks);
+        site.journalStore().site().answer(checked);
         if (!checked.hasEnded()) {
-            begin(checked, followed, sight);
+            begin(checked, followed, snapshot);
         }
     }
 
@@ -206,23 +206,23 @@ final class StandbySiteTakeover {
                 .anyMatch(check -> check.name().equals(HandoverPreparation.PREPARING));
     }
 
-    private void begin(SiteActivationRequest order, Topology followed, SiteSnapshot sight) {
+    private void begin(SiteActivationRequest request, Topology followed, SiteSnapshot snapshot) {
         // Record the servers' start times, because the other site has just responded. If this
         // site later boots with a baton, it has to query the other site again.
-        site.book().site().record(sight::withStartTimes);
+        site.journalStore().site().record(snapshot::withStartTimes);
         try (PoolPauses.PauseWatch pools = site.pauses().startWatching();
-                Session primary = site.looks().open(followed.primary())) {
+                Session primary = site.poller().open(followed.primary())) {
             Journal awaiting =
-                    new SiteTaking(site.recovery(), site.book(), site.sites())
+                    new SiteTaking(site.recovery(), site.journalStore(), site.sites())
                             .openWaitingJournal(
-                                    sight.newest(),
+                                    snapshot.newest(),
                                     "to site %s, requested by %s"
-                                            .formatted(site.sites().here(), order.author()));
+                                            .formatted(site.sites().here(), request.author()));
             pools.await(
                     site.spec(),
                     awaiting.epoch(),
                     Deadline.after(site.decider().drainPlan(site.spec()).pause()));
-            Notes.write(primary, request(order, false, true), NodePoller.PATIENCE);
+            Notes.write(primary, request(request, false, true), NodePoller.TIMEOUT);
         } catch (SwitchoverAborted | NodeException e) {
             giveUp(String.valueOf(e.getMessage()), followed);
         }
@@ -232,13 +232,13 @@ final class StandbySiteTakeover {
      * Aborts the wait for the baton, which resumes the pools, if the other site has refused or the
      * wait has timed out.
      */
-    void abortIfRefusedOrLate(Journal open, Topology followed, SiteSnapshot sight) {
+    void abortIfRefusedOrLate(Journal open, Topology followed, SiteSnapshot snapshot) {
         String refused =
                 site
-                        .book()
+                        .journalStore()
                         .site()
                         .takeRequest()
-                        .flatMap(order -> answer(order, followed, sight))
+                        .flatMap(request -> answer(request, followed, snapshot))
                         .stream()
                         .flatMap(answer -> answer.checks().stream())
                         .filter(check -> !check.passed())
@@ -246,7 +246,7 @@ final class StandbySiteTakeover {
                         .collect(Collectors.joining("; "));
         if (!refused.isEmpty()) {
             giveUp(refused, followed);
-        } else if (since.track(Journal.AWAITING, open.epoch())
+        } else if (timers.track(Journal.AWAITING, open.epoch())
                         .compareTo(BATON.plus(site.decider().drainPlan(site.spec()).pause()))
                 > 0) {
             giveUp(
@@ -258,36 +258,36 @@ final class StandbySiteTakeover {
 
     private void giveUp(String why, Topology followed) {
         LOG.warnf("site switchover aborted cause=%s", why);
-        site.book()
+        site.journalStore()
                 .openJournal()
                 .ifPresent(open -> site.recovery().tellAborted(open, "given-up", why));
-        SiteStore book = site.book().site();
-        book.deleteBatonWait();
-        book.takeRequest()
-                .filter(order -> order.state() == SiteActivationRequest.State.RUNNING)
+        SiteStore siteStore = site.journalStore().site();
+        siteStore.deleteBatonWait();
+        siteStore.takeRequest()
+                .filter(request -> request.state() == SiteActivationRequest.State.RUNNING)
                 .ifPresent(
-                        order -> {
-                            book.answer(order.ended(SiteActivationRequest.State.GIVEN_UP, why));
+                        request -> {
+                            siteStore.answer(request.ended(SiteActivationRequest.State.GIVEN_UP, why));
                             site.runInBackground(
-                                    "withdraw " + order.id(),
+                                    "withdraw " + request.id(),
                                     Duration.ZERO,
                                     () ->
-                                            site.looks()
+                                            site.poller()
                                                     .write(
                                                             followed.primary(),
-                                                            request(order, true, false)));
+                                                            request(request, true, false)));
                         });
     }
 
-    private SiteNote.Request request(SiteActivationRequest order, boolean dryRun, boolean paused) {
+    private SiteNote.Request request(SiteActivationRequest request, boolean dryRun, boolean paused) {
         return new SiteNote.Request(
-                order.id(), order.author(), SiteChecks.declaredNodes(site.spec()), dryRun, paused);
+                request.id(), request.author(), SiteChecks.declaredNodes(site.spec()), dryRun, paused);
     }
 
     private static Optional<SiteNote.Answer> answer(
-            SiteActivationRequest order, Topology followed, SiteSnapshot sight) {
-        return sight.of(followed.primary())
-                .flatMap(look -> look.note(SiteNote.Answer.class))
-                .filter(answer -> answer.id().equals(order.id()));
+            SiteActivationRequest request, Topology followed, SiteSnapshot snapshot) {
+        return snapshot.of(followed.primary())
+                .flatMap(state -> state.note(SiteNote.Answer.class))
+                .filter(answer -> answer.id().equals(request.id()));
     }
 }

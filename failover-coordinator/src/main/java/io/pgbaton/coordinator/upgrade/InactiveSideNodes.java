@@ -36,15 +36,15 @@ final class InactiveSideNodes {
      * How long to wait after a failed restart before giving up on a node. A final report from the
      * node has been read by then.
      */
-    private static final Duration TOLD = Duration.ofSeconds(10);
+    private static final Duration REPORT_WAIT = Duration.ofSeconds(10);
 
     /** How long a new pod may take to make its first report, which includes pulling its image. */
     private static final Duration POD_START = Duration.ofMinutes(5);
 
-    private final Timers since;
+    private final Timers timers;
     private final Function<ClusterSpec, NodeRestart> restarts;
-    private final Executor beside;
-    private final Map<Object, String> troubles = new ConcurrentHashMap<>();
+    private final Executor background;
+    private final Map<Object, String> problems = new ConcurrentHashMap<>();
 
     /** Identifies the restart that one node needs in one state of an upgrade. */
     private record Turn(String node, String order, MajorUpgrade.State state) {}
@@ -53,12 +53,12 @@ final class InactiveSideNodes {
      * Creates the manager.
      *
      * @param restarts returns the way to restart nodes, given a side's cluster file
-     * @param beside runs the restarts, which take a long time
+     * @param background runs the restarts, which take a long time
      */
-    InactiveSideNodes(Timers since, Function<ClusterSpec, NodeRestart> restarts, Executor beside) {
-        this.since = since;
+    InactiveSideNodes(Timers timers, Function<ClusterSpec, NodeRestart> restarts, Executor background) {
+        this.timers = timers;
         this.restarts = restarts;
-        this.beside = beside;
+        this.background = background;
     }
 
     /**
@@ -66,32 +66,32 @@ final class InactiveSideNodes {
      * an empty string if all have.
      */
     String restartAndDescribePending(
-            MajorUpgrade order, ClusterSpec other, Map<String, UpgradeProgress> told, Step step) {
+            MajorUpgrade upgrade, ClusterSpec other, Map<String, UpgradeProgress> reported, Step step) {
         List<String> waits = new ArrayList<>();
         boolean pods = restarts.apply(other).replacesPod();
         // A new pod does its part by itself, and Kubernetes restarts one that has failed.
         boolean awaited = pods && step == Step.READY;
         for (ClusterSpec.Node node : other.nodes()) {
-            UpgradeProgress its = told.get(node.name());
-            if (its != null && its.step() == step
-                    || step == Step.REMOVED && reasonToStopWaiting(order, node, its).isPresent()) {
+            UpgradeProgress progress = reported.get(node.name());
+            if (progress != null && progress.step() == step
+                    || step == Step.REMOVED && reasonToStopWaiting(upgrade, node, progress).isPresent()) {
                 continue;
             }
-            boolean turned = needsRestart(its, step);
-            Duration silent = since.track(node.name(), its == null ? order.id() : its.at());
+            boolean turned = needsRestart(progress, step);
+            Duration silent = timers.track(node.name(), progress == null ? upgrade.id() : progress.at());
             if (!awaited && (turned || (!pods && silent.compareTo(SILENT) > 0))) {
-                restart(other, node, order, pods ? POD_START : SILENT);
+                restart(other, node, upgrade, pods ? POD_START : SILENT);
             }
-            String trouble = troubles.get(turn(order, node));
+            String problem = problems.get(turn(upgrade, node));
             waits.add(
                     node.name()
-                            + (its != null && !turned
-                                    ? " " + its.doing()
-                                    : trouble == null
+                            + (progress != null && !turned
+                                    ? " " + progress.doing()
+                                    : problem == null
                                             ? (awaited
                                                     ? " has not started yet"
                                                     : " is waiting to be restarted")
-                                            : " cannot be restarted: " + trouble));
+                                            : " cannot be restarted: " + problem));
         }
         return String.join("; ", waits);
     }
@@ -101,10 +101,10 @@ final class InactiveSideNodes {
      * string if there are none.
      */
     String describeUndeletedData(
-            MajorUpgrade order, ClusterSpec other, Map<String, UpgradeProgress> told) {
+            MajorUpgrade upgrade, ClusterSpec other, Map<String, UpgradeProgress> reported) {
         List<String> keep = new ArrayList<>();
         for (ClusterSpec.Node node : other.nodes()) {
-            reasonToStopWaiting(order, node, told.get(node.name()))
+            reasonToStopWaiting(upgrade, node, reported.get(node.name()))
                     .filter(why -> !why.isEmpty())
                     .ifPresent(
                             why ->
@@ -121,13 +121,13 @@ final class InactiveSideNodes {
      * deletes its data itself.
      */
     private Optional<String> reasonToStopWaiting(
-            MajorUpgrade order, ClusterSpec.Node node, @Nullable UpgradeProgress its) {
-        if (its == null && !order.moved()) {
+            MajorUpgrade upgrade, ClusterSpec.Node node, @Nullable UpgradeProgress progress) {
+        if (progress == null && !upgrade.moved()) {
             return Optional.of("");
         }
-        String trouble = needsRestart(its, Step.REMOVED) ? troubles.get(turn(order, node)) : null;
-        return since.track(turn(order, node), trouble).compareTo(TOLD) > 0
-                ? Optional.ofNullable(trouble)
+        String problem = needsRestart(progress, Step.REMOVED) ? problems.get(turn(upgrade, node)) : null;
+        return timers.track(turn(upgrade, node), problem).compareTo(REPORT_WAIT) > 0
+                ? Optional.ofNullable(problem)
                 : Optional.empty();
     }
 
@@ -135,28 +135,28 @@ final class InactiveSideNodes {
      * Returns whether only a restart makes the node do its part, because it has not reported
      * anything, or because its server is running and is to be removed.
      */
-    private static boolean needsRestart(@Nullable UpgradeProgress its, Step step) {
-        return its == null || step == Step.REMOVED && its.step() == Step.READY;
+    private static boolean needsRestart(@Nullable UpgradeProgress progress, Step step) {
+        return progress == null || step == Step.REMOVED && progress.step() == Step.READY;
     }
 
     private void restart(
-            ClusterSpec other, ClusterSpec.Node node, MajorUpgrade order, Duration interval) {
-        Turn turn = turn(order, node);
-        if (!since.claimIfDue(turn, interval)) {
+            ClusterSpec other, ClusterSpec.Node node, MajorUpgrade upgrade, Duration interval) {
+        Turn turn = turn(upgrade, node);
+        if (!timers.claimIfDue(turn, interval)) {
             return;
         }
-        beside.execute(
+        background.execute(
                 () -> {
-                    Optional<String> trouble = restarts.apply(other).run(node);
+                    Optional<String> problem = restarts.apply(other).run(node);
                     LOG.infof(
                             "restart attempted for a major upgrade node=%s error=%s",
-                            node.name(), trouble.orElse("none"));
-                    trouble.ifPresentOrElse(
-                            why -> troubles.put(turn, why), () -> troubles.remove(turn));
+                            node.name(), problem.orElse("none"));
+                    problem.ifPresentOrElse(
+                            why -> problems.put(turn, why), () -> problems.remove(turn));
                 });
     }
 
-    private static Turn turn(MajorUpgrade order, ClusterSpec.Node node) {
-        return new Turn(node.name(), order.id(), order.state());
+    private static Turn turn(MajorUpgrade upgrade, ClusterSpec.Node node) {
+        return new Turn(node.name(), upgrade.id(), upgrade.state());
     }
 }

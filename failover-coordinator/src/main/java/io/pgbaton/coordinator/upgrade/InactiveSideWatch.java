@@ -30,15 +30,15 @@ final class InactiveSideWatch {
      * How long apply errors must persist before the alert is raised, so that an error that the next
      * attempt fixes raises none.
      */
-    private static final Duration SHORT = Duration.ofSeconds(10);
+    private static final Duration ERROR_THRESHOLD = Duration.ofSeconds(10);
 
-    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration STUCK_THRESHOLD = Duration.ofMinutes(1);
 
     /**
      * How long the inactive side may lag without progress before the alert is raised. Applying a
      * large transaction takes a long time.
      */
-    private static final Duration HANGS = Duration.ofMinutes(10);
+    private static final Duration STALL_THRESHOLD = Duration.ofMinutes(10);
 
     /**
      * How long a node may send no progress report before it counts as stuck. A working node reports
@@ -46,11 +46,11 @@ final class InactiveSideWatch {
      */
     private static final Duration SILENT = Duration.ofMinutes(2);
 
-    private static final long MUCH = 64L << 20;
+    private static final long LAG_THRESHOLD_BYTES = 64L << 20;
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final Timers since;
+    private final Timers timers;
     private final Alert alert;
 
     /** The reason why the latest attempt to build the inactive side made no progress. */
@@ -59,10 +59,10 @@ final class InactiveSideWatch {
     /** Whether the last check found a change that the inactive side could not apply. */
     private volatile boolean complained;
 
-    InactiveSideWatch(DeciderContext decider, RecoveryContext context, Timers since) {
+    InactiveSideWatch(DeciderContext decider, RecoveryContext context, Timers timers) {
         this.decider = decider;
         this.context = context;
-        this.since = since;
+        this.timers = timers;
         this.alert = Alert.ofCluster(context, AlertKind.UPGRADE_BEHIND);
     }
 
@@ -70,40 +70,40 @@ final class InactiveSideWatch {
      * Raises the alert if building the inactive side is stuck while the slots for it are retaining
      * WAL.
      */
-    void alertIfBuildStuck(MajorUpgrade order, Collection<UpgradeProgress> told) {
-        String now = stuck(order, told);
+    void alertIfBuildStuck(MajorUpgrade upgrade, Collection<UpgradeProgress> reported) {
+        String now = stuck(upgrade, reported);
         if (!now.isEmpty()) {
             stuck = now;
             // Remember the failure for a while: the build is retried constantly, and appears
             // healthy between failures.
-            since.postpone("stuck lately", SILENT);
+            timers.postpone("stuck lately", SILENT);
         }
-        boolean lately = !since.isDue("stuck lately");
-        if (since.track("stuck", lately ? order.id() : null).compareTo(LONG) > 0) {
-            open(stuck, order.publisher(), "a growing amount");
+        boolean recently = !timers.isDue("stuck lately");
+        if (timers.track("stuck", recently ? upgrade.id() : null).compareTo(STUCK_THRESHOLD) > 0) {
+            open(stuck, upgrade.publisher(), "a growing amount");
         } else {
             alert.clear();
         }
     }
 
-    private String stuck(MajorUpgrade order, Collection<UpgradeProgress> told) {
-        if (order.copy() == null) {
+    private String stuck(MajorUpgrade upgrade, Collection<UpgradeProgress> reported) {
+        if (upgrade.copy() == null) {
             return "";
         }
 
         return Stream.concat(
-                        order.retriedFailure().stream(),
-                        told.stream().map(this::stuck).filter(said -> !said.isEmpty()))
+                        upgrade.retriedFailure().stream(),
+                        reported.stream().map(this::stuck).filter(output -> !output.isEmpty()))
                 .collect(Collectors.joining("; "));
     }
 
-    private String stuck(UpgradeProgress its) {
-        boolean works = its.step() == Step.WORKING || its.step() == Step.COPIED;
-        Duration silent = since.track("silent " + its.node(), works ? its.at() : null);
-        return its.stuck()
-                ? its.node() + " " + its.doing()
+    private String stuck(UpgradeProgress progress) {
+        boolean works = progress.step() == Step.WORKING || progress.step() == Step.COPIED;
+        Duration silent = timers.track("silent " + progress.node(), works ? progress.at() : null);
+        return progress.stuck()
+                ? progress.node() + " " + progress.doing()
                 : silent.compareTo(SILENT) > 0
-                        ? its.node() + " has stopped reporting progress"
+                        ? progress.node() + " has stopped reporting progress"
                         : "";
     }
 
@@ -119,30 +119,30 @@ final class InactiveSideWatch {
      * Checks the replication to the inactive side, and updates the alert. Returns the upgrade's
      * record, which marks that side as unusable if WAL that it needs is gone.
      */
-    MajorUpgrade check(MajorUpgrade order) throws NodeException {
-        SideSlots slots = SideSlots.of(decider.dialer(), context.spec(), order, TIMEOUT);
+    MajorUpgrade check(MajorUpgrade upgrade) throws NodeException {
+        SideSlots slots = SideSlots.of(decider.dialer(), context.spec(), upgrade, TIMEOUT);
         if (slots.lost() || slots.behind() == null) {
             clearAlert();
-            return order.withInactiveSideLost(
-                    order.publisher()
+            return upgrade.withInactiveSideLost(
+                    upgrade.publisher()
                             + " no longer has the WAL that the inactive side needs ("
                             + slots.lossCause()
                             + ")");
         }
-        String trouble = walRetentionReason(order, slots);
-        if (trouble.isEmpty()) {
+        String problem = walRetentionReason(upgrade, slots);
+        if (problem.isEmpty()) {
             alert.clear();
         } else {
-            open(trouble, order.publisher(), slots.held());
+            open(problem, upgrade.publisher(), slots.held());
         }
-        return order;
+        return upgrade;
     }
 
-    private void open(String trouble, String publisher, String held) {
+    private void open(String problem, String publisher, String held) {
         alert.raise(
                 Severity.CRITICAL,
                 "%s; %s is retaining %s of WAL for the inactive side, and its disk will eventually fill up"
-                        .formatted(trouble, publisher, held));
+                        .formatted(problem, publisher, held));
     }
 
     /**
@@ -150,30 +150,30 @@ final class InactiveSideWatch {
      * problem has persisted. Apply errors are checked separately, because a failing worker is
      * restarted repeatedly and appears to be reading.
      */
-    private String walRetentionReason(MajorUpgrade order, SideSlots slots) {
-        String complaints = complaints(order, slots);
+    private String walRetentionReason(MajorUpgrade upgrade, SideSlots slots) {
+        String complaints = complaints(upgrade, slots);
         complained = !complaints.isEmpty();
-        if (since.track("complaints", complaints.isEmpty() ? null : order.id()).compareTo(SHORT)
+        if (timers.track("complaints", complaints.isEmpty() ? null : upgrade.id()).compareTo(ERROR_THRESHOLD)
                 > 0) {
             return complaints;
         }
-        if (since.track("unread", slots.databasesWithoutConsumer().isEmpty() ? null : order.id())
-                        .compareTo(LONG)
+        if (timers.track("unread", slots.databasesWithoutConsumer().isEmpty() ? null : upgrade.id())
+                        .compareTo(STUCK_THRESHOLD)
                 > 0) {
             return "%s is not reading changes from %s; start %1$s, or see its log"
-                    .formatted(order.first(), order.publisher());
+                    .formatted(upgrade.first(), upgrade.publisher());
         }
-        boolean behind = Objects.requireNonNullElse(slots.behind(), 0L) > MUCH;
-        return since.track("confirmed", behind ? slots.confirmed() : null).compareTo(HANGS) > 0
+        boolean behind = Objects.requireNonNullElse(slots.behind(), 0L) > LAG_THRESHOLD_BYTES;
+        return timers.track("confirmed", behind ? slots.confirmed() : null).compareTo(STALL_THRESHOLD) > 0
                 ? "%s has applied no changes from %s for %d minutes; see its log, and check for blocking locks there"
-                        .formatted(order.first(), order.publisher(), HANGS.toMinutes())
+                        .formatted(upgrade.first(), upgrade.publisher(), STALL_THRESHOLD.toMinutes())
                 : "";
     }
 
-    private String complaints(MajorUpgrade order, SideSlots slots) {
+    private String complaints(MajorUpgrade upgrade, SideSlots slots) {
         try {
             return slots.readApplyErrors(
-                    decider.dialer(), ClusterSpecReader.readStored(order.file()), order, TIMEOUT);
+                    decider.dialer(), ClusterSpecReader.readStored(upgrade.file()), upgrade, TIMEOUT);
         } catch (NodeException e) {
             // An unreachable inactive side does not read its slots either, which is reported
             // separately.

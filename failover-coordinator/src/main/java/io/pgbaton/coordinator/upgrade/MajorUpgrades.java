@@ -48,7 +48,7 @@ public final class MajorUpgrades {
 
     private static final Logger LOG = Logger.getLogger(MajorUpgrades.class);
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * The statement timeout for upgrade work. It is long because creating a logical slot waits for
@@ -56,7 +56,7 @@ public final class MajorUpgrades {
      */
     private static final Duration WORK = Duration.ofMinutes(5);
 
-    private static final Duration REST = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
     private static final Duration GUARD = Duration.ofSeconds(30);
 
@@ -64,7 +64,7 @@ public final class MajorUpgrades {
      * The interval at which rows that were not found equal are compared again, which also takes a
      * long time.
      */
-    private static final Duration ALL_AGAIN = Duration.ofMinutes(10);
+    private static final Duration RECOMPARE_INTERVAL = Duration.ofMinutes(10);
 
     private static final Duration COMPARING = Duration.ofMinutes(1);
 
@@ -72,13 +72,13 @@ public final class MajorUpgrades {
      * The part of the final row comparison that may be spent rechecking rows already found equal.
      * It is short because a switchback may be urgent.
      */
-    private static final Duration ONCE_MORE = Duration.ofSeconds(15);
+    private static final Duration RECHECK_BUDGET = Duration.ofSeconds(15);
 
     private final DeciderContext decider;
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
-    private final Timers since;
+    private final Timers timers;
     private final InactiveSideWatch watch;
     private final InactiveSideNodes nodes;
     private @Nullable Work work;
@@ -121,28 +121,28 @@ public final class MajorUpgrades {
     /** A comparison of the rows on both sides. */
     @FunctionalInterface
     private interface Comparing {
-        void with(RowComparison proof) throws NodeException;
+        void with(RowComparison comparison) throws NodeException;
     }
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     public MajorUpgrades(
             DeciderContext decider,
             RecoveryContext context,
-            JournalStore book,
+            JournalStore journalStore,
             PoolPauses pauses,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.decider = decider;
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses = pauses;
-        this.since = new Timers(nanos);
-        this.disturbance = new DisturbanceWait(nanos);
-        this.watch = new InactiveSideWatch(decider, context, since);
+        this.timers = new Timers(nanoTime);
+        this.disturbance = new DisturbanceWait(nanoTime);
+        this.watch = new InactiveSideWatch(decider, context, timers);
         this.nodes =
                 new InactiveSideNodes(
-                        since,
+                        timers,
                         decider::restartOf,
                         task -> Thread.ofVirtual().name("upgrade-restart").start(task));
     }
@@ -153,32 +153,32 @@ public final class MajorUpgrades {
      * @return the outcome of a switchover or switchback between the sides, if one ran
      */
     public Optional<Outcome> advance(Topology topology) {
-        MajorUpgrade order = book.requests().majorUpgrade().orElse(null);
-        if (order == null || order.hasEnded() || !since.claimIfDue(this, AGAIN)) {
+        MajorUpgrade upgrade = journalStore.requests().majorUpgrade().orElse(null);
+        if (upgrade == null || upgrade.hasEnded() || !timers.claimIfDue(this, CHECK_INTERVAL)) {
             return Optional.empty();
         }
-        book.load();
-        order = book.requests().majorUpgrade().orElse(order);
-        if (order.state() == State.REMOVING) {
+        journalStore.load();
+        upgrade = journalStore.requests().majorUpgrade().orElse(upgrade);
+        if (upgrade.state() == State.REMOVING) {
             watch.clearAlert();
-            removeInactiveSide(order, topology);
+            removeInactiveSide(upgrade, topology);
             return Optional.empty();
         }
-        if (order.state() != State.LOST && !order.publisher().equals(topology.primary())) {
-            recordInactiveSideLost(order, topology);
+        if (upgrade.state() != State.LOST && !upgrade.publisher().equals(topology.primary())) {
+            recordInactiveSideLost(upgrade, topology);
             return Optional.empty();
         }
-        ClusterSpec other = ClusterSpecReader.readStored(order.file());
-        MajorUpgrade seen = order;
-        asked = order.state() == State.ASKED;
+        ClusterSpec other = ClusterSpecReader.readStored(upgrade.file());
+        MajorUpgrade seen = upgrade;
+        asked = upgrade.state() == State.ASKED;
         compared &= asked;
         wait = asked ? wait : null;
-        switch (order.state()) {
-            case BUILDING -> build(order, other);
+        switch (upgrade.state()) {
+            case BUILDING -> build(upgrade, other);
             case EXCHANGED -> {
-                watch.alertIfBuildStuck(order, List.of());
+                watch.alertIfBuildStuck(upgrade, List.of());
                 startTask(
-                        order,
+                        upgrade,
                         "turn",
                         () ->
                                 MajorUpgrade.allowsSwitchback(seen.from())
@@ -192,87 +192,87 @@ public final class MajorUpgrades {
                     return Optional.empty();
                 }
                 if (!compared) {
-                    startTask(order, "compare", () -> compareRows(seen, other));
+                    startTask(upgrade, "compare", () -> compareRows(seen, other));
                     return Optional.empty();
                 }
-                return exchange(syncClusterFile(order), topology);
+                return exchange(syncClusterFile(upgrade), topology);
             }
-            case FOLLOWING -> startTask(order, "watch", () -> checkReplication(seen, other));
+            case FOLLOWING -> startTask(upgrade, "watch", () -> checkReplication(seen, other));
             case LOST, REMOVING, OVER -> {}
         }
         return Optional.empty();
     }
 
     private MajorUpgrade order() {
-        return book.requests().majorUpgrade().orElseThrow();
+        return journalStore.requests().majorUpgrade().orElseThrow();
     }
 
     /**
      * Records that the inactive side has become unusable, because the slots that it read were on
      * the previous primary.
      */
-    private void recordInactiveSideLost(MajorUpgrade order, Topology topology) {
+    private void recordInactiveSideLost(MajorUpgrade upgrade, Topology topology) {
         watch.clearAlert();
         answer(
-                order.withInactiveSideLost(
+                upgrade.withInactiveSideLost(
                         "%s replaced %s as the primary, but the inactive side can replicate only from the old primary"
-                                .formatted(topology.primary(), order.publisher())));
+                                .formatted(topology.primary(), upgrade.publisher())));
     }
 
-    private void build(MajorUpgrade order, ClusterSpec other) {
-        Map<String, UpgradeProgress> told = book.requests().upgradeProgress(order);
-        watch.alertIfBuildStuck(order, told.values());
-        String waits = nodes.restartAndDescribePending(order, other, told, Step.READY);
-        UpgradeProgress first = told.get(order.first());
+    private void build(MajorUpgrade upgrade, ClusterSpec other) {
+        Map<String, UpgradeProgress> reported = journalStore.requests().upgradeProgress(upgrade);
+        watch.alertIfBuildStuck(upgrade, reported.values());
+        String waits = nodes.restartAndDescribePending(upgrade, other, reported, Step.READY);
+        UpgradeProgress first = reported.get(upgrade.first());
         String copy = first == null ? null : first.copy();
         if (first != null
                 && copy != null
                 && first.step() == Step.COPIED
-                && !copy.equals(order.copy())) {
-            startTask(order, "slots " + copy, () -> published(order, copy));
+                && !copy.equals(upgrade.copy())) {
+            startTask(upgrade, "slots " + copy, () -> published(upgrade, copy));
         } else if (waits.isEmpty()) {
-            startTask(order, "subscribe", () -> subscribed(order, other));
+            startTask(upgrade, "subscribe", () -> subscribed(upgrade, other));
         } else {
-            say(order, waits);
+            say(upgrade, waits);
         }
     }
 
-    private MajorUpgrade published(MajorUpgrade order, String copy) throws NodeException {
-        try (SideDatabases serving = open(context.spec(), order.publisher())) {
+    private MajorUpgrade published(MajorUpgrade upgrade, String copy) throws NodeException {
+        try (SideDatabases serving = open(context.spec(), upgrade.publisher())) {
             // Record the catalogs first: changes made after the slots are created are not in the
             // copy.
             serving.comparison().recordCatalogBaseline();
             serving.comparison().discardRowResults();
-            Lsn since = serving.replication().recreatePublicationAndSlots(SideReplication.FORTH);
+            Lsn since = serving.replication().recreatePublicationAndSlots(SideReplication.FORWARD_PUBLICATION);
             // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
             // record.
             serving.marks().write(context.clock().millis());
-            return order.withCopySlots(copy, since);
+            return upgrade.withCopySlots(copy, since);
         }
     }
 
-    private MajorUpgrade subscribed(MajorUpgrade order, ClusterSpec other) throws NodeException {
-        try (SideDatabases serving = open(context.spec(), order.publisher());
-                SideDatabases side = open(other, order.first())) {
+    private MajorUpgrade subscribed(MajorUpgrade upgrade, ClusterSpec other) throws NodeException {
+        try (SideDatabases serving = open(context.spec(), upgrade.publisher());
+                SideDatabases side = open(other, upgrade.first())) {
             side.replication().requireCapacity();
             serving.replication().dropCopySlot();
             side.maintenance().truncateControlTables();
-            side.maintenance().updateRoles(order.from(), other.credentials());
-            side.replication().dropPublicationAndSlots(SideReplication.FORTH);
-            if (!order.id().equals(sorted)) {
+            side.maintenance().updateRoles(upgrade.from(), other.credentials());
+            side.replication().dropPublicationAndSlots(SideReplication.FORWARD_PUBLICATION);
+            if (!upgrade.id().equals(sorted)) {
                 side.maintenance().reindexForCollations(serving);
                 side.maintenance().analyze();
-                sorted = order.id();
+                sorted = upgrade.id();
             }
             side.comparison().recordCatalogBaseline();
             side.replication()
                     .createSubscriptions(
-                            SideReplication.FORTH,
+                            SideReplication.FORWARD_PUBLICATION,
                             context.spec(),
-                            order.publisher(),
-                            Objects.requireNonNull(order.end()));
-            side.writeGuard().makeInactive(SideReplication.BACK);
-            return order.withState(State.FOLLOWING, null);
+                            upgrade.publisher(),
+                            Objects.requireNonNull(upgrade.end()));
+            side.writeGuard().makeInactive(SideReplication.REVERSE_PUBLICATION);
+            return upgrade.withState(State.FOLLOWING, null);
         }
     }
 
@@ -280,23 +280,23 @@ public final class MajorUpgrades {
      * Reverses the replication after a switch: the previously active side subscribes to the now
      * active one, and the replication in the old direction is removed.
      */
-    private MajorUpgrade reverseReplication(MajorUpgrade order, ClusterSpec other)
+    private MajorUpgrade reverseReplication(MajorUpgrade upgrade, ClusterSpec other)
             throws NodeException {
-        String there = order.moved() ? SideReplication.FORTH : SideReplication.BACK;
-        String back = order.moved() ? SideReplication.BACK : SideReplication.FORTH;
-        try (SideDatabases serving = open(context.spec(), order.publisher());
-                SideDatabases side = open(other, order.first())) {
+        String there = upgrade.moved() ? SideReplication.FORWARD_PUBLICATION : SideReplication.REVERSE_PUBLICATION;
+        String back = upgrade.moved() ? SideReplication.REVERSE_PUBLICATION : SideReplication.FORWARD_PUBLICATION;
+        try (SideDatabases serving = open(context.spec(), upgrade.publisher());
+                SideDatabases side = open(other, upgrade.first())) {
             serving.replication().dropSubscriptions(there);
             side.replication().dropPublicationAndSlots(there);
             side.replication()
                     .createSubscriptions(
                             back,
                             context.spec(),
-                            order.publisher(),
-                            Objects.requireNonNull(order.end()));
+                            upgrade.publisher(),
+                            Objects.requireNonNull(upgrade.end()));
             side.writeGuard().makeInactive(there);
             serving.comparison().discardRowResults();
-            return order.withState(State.FOLLOWING, order.answer());
+            return upgrade.withState(State.FOLLOWING, upgrade.answer());
         }
     }
 
@@ -304,12 +304,12 @@ public final class MajorUpgrades {
      * Ends the replication after a one-way switchover, so that the new primary retains no WAL for
      * the old side. The old side stays fenced, and need not be reachable.
      */
-    private MajorUpgrade endReplication(MajorUpgrade order) throws NodeException {
-        try (SideDatabases serving = open(context.spec(), order.publisher())) {
-            serving.replication().dropSubscriptions(SideReplication.FORTH);
-            serving.replication().dropPublicationAndSlots(SideReplication.BACK);
+    private MajorUpgrade endReplication(MajorUpgrade upgrade) throws NodeException {
+        try (SideDatabases serving = open(context.spec(), upgrade.publisher())) {
+            serving.replication().dropSubscriptions(SideReplication.FORWARD_PUBLICATION);
+            serving.replication().dropPublicationAndSlots(SideReplication.REVERSE_PUBLICATION);
         }
-        return order.withState(
+        return upgrade.withState(
                 State.LOST,
                 "this upgrade is one-way; to delete the old data, run pgbaton major-upgrade finish");
     }
@@ -318,51 +318,51 @@ public final class MajorUpgrades {
      * Checks that the inactive side is replicating. Also periodically ensures that only replication
      * writes to that side, and compares the rows of both sides.
      */
-    private MajorUpgrade checkReplication(MajorUpgrade order, ClusterSpec other)
+    private MajorUpgrade checkReplication(MajorUpgrade upgrade, ClusterSpec other)
             throws NodeException {
-        MajorUpgrade next = watch.check(order);
+        MajorUpgrade next = watch.check(upgrade);
         if (watch.hadApplyError()) {
-            if (since.claimIfDue("anew", GUARD)) {
-                try (SideDatabases serving = open(context.spec(), order.publisher())) {
+            if (timers.claimIfDue("anew", GUARD)) {
+                try (SideDatabases serving = open(context.spec(), upgrade.publisher())) {
                     serving.comparison().discardRowResults();
                 }
             }
-        } else if (next.state() == State.FOLLOWING && since.claimIfDue("guard", GUARD)) {
+        } else if (next.state() == State.FOLLOWING && timers.claimIfDue("guard", GUARD)) {
             // Limit the comparison: on a large cluster it takes hours, and replication must be
             // checked throughout.
             Deadline deadline = Deadline.after(GUARD);
-            boolean again = since.claimIfDue("all again", ALL_AGAIN);
-            compare(order, other, proof -> proof.run(again, () -> !asked && !deadline.passed()));
+            boolean again = timers.claimIfDue("all again", RECOMPARE_INTERVAL);
+            compare(upgrade, other, comparison -> comparison.run(again, () -> !asked && !deadline.passed()));
         }
         return next;
     }
 
     /** Compares the rows one last time before a switchover or switchback. */
-    private MajorUpgrade compareRows(MajorUpgrade order, ClusterSpec other) {
+    private MajorUpgrade compareRows(MajorUpgrade upgrade, ClusterSpec other) {
         Deadline deadline = Deadline.after(COMPARING);
         compare(
-                order,
+                upgrade,
                 other,
-                proof -> {
-                    proof.run(true, () -> !deadline.passed());
-                    Deadline spare = Deadline.after(ONCE_MORE);
-                    proof.recheckEqualPieces(() -> !spare.passed() && !deadline.passed());
+                comparison -> {
+                    comparison.run(true, () -> !deadline.passed());
+                    Deadline spare = Deadline.after(RECHECK_BUDGET);
+                    comparison.recheckEqualPieces(() -> !spare.passed() && !deadline.passed());
                 });
         compared = true;
-        return order;
+        return upgrade;
     }
 
-    private void compare(MajorUpgrade order, ClusterSpec other, Comparing comparing) {
-        try (SideDatabases serving = open(context.spec(), order.publisher());
-                SideDatabases side = open(other, order.first())) {
-            side.writeGuard().makeInactive(SideReplication.switchbackPublication(order));
+    private void compare(MajorUpgrade upgrade, ClusterSpec other, Comparing comparing) {
+        try (SideDatabases serving = open(context.spec(), upgrade.publisher());
+                SideDatabases side = open(other, upgrade.first())) {
+            side.writeGuard().makeInactive(SideReplication.switchbackPublication(upgrade));
             comparing.with(new RowComparison(serving, side));
         } catch (NodeException e) {
             // Logging is enough: broken replication is detected from the slots, and rows that
             // were not compared are reported as unverified.
             LOG.infof(
                     "major upgrade row comparison failed side=%s cause=%s",
-                    order.first(), e.getMessage());
+                    upgrade.first(), e.getMessage());
         }
     }
 
@@ -370,29 +370,29 @@ public final class MajorUpgrades {
      * Applies the changes made to the active cluster file since the inactive side's file was
      * created to that file as well.
      */
-    private MajorUpgrade syncClusterFile(MajorUpgrade order) {
+    private MajorUpgrade syncClusterFile(MajorUpgrade upgrade) {
         return DeclaredFile.of(decider.store(), decider.cluster())
                 .current()
                 .map(
                         stored ->
-                                order.with(
+                                upgrade.with(
                                         InactiveSideFile.withSharedSections(
-                                                order.file(), stored.yaml())))
-                .orElse(order);
+                                                upgrade.file(), stored.yaml())))
+                .orElse(upgrade);
     }
 
-    private Optional<Outcome> exchange(MajorUpgrade order, Topology topology) {
-        ClusterSpec other = ClusterSpecReader.readStored(order.file());
+    private Optional<Outcome> exchange(MajorUpgrade upgrade, Topology topology) {
+        ClusterSpec other = ClusterSpecReader.readStored(upgrade.file());
         RecoveryContext paced = context.pacedFor(decider.evidence().snapshot());
         try {
             Optional<TransactionDrain> drain =
-                    awaitTransactions(order.id() + switches, topology, paced);
+                    awaitTransactions(upgrade.id() + switches, topology, paced);
             if (drain.isEmpty()) {
                 return Optional.empty();
             }
             Outcome outcome =
-                    new VersionSwitchover(paced, other, book, pauses, decider.store())
-                            .execute(order, drain.get());
+                    new VersionSwitchover(paced, other, journalStore, pauses, decider.store())
+                            .execute(upgrade, drain.get());
             switches++;
             if (order().state() == State.ASKED) {
                 answer(
@@ -402,15 +402,15 @@ public final class MajorUpgrades {
             }
             return Optional.of(outcome);
         } catch (SwitchoverAborted e) {
-            if (book.openJournal().isEmpty()
+            if (journalStore.openJournal().isEmpty()
                     && e.getCause() instanceof NodeException cause
                     && cause.kind() == NodeException.Kind.SILENT
-                    && disturbance.shouldWait(order.id() + switches, topology.epoch())) {
+                    && disturbance.shouldWait(upgrade.id() + switches, topology.epoch())) {
                 return Optional.empty();
             }
             switches++;
             answer(
-                    order.withState(
+                    upgrade.withState(
                             State.FOLLOWING,
                             "the switch between the versions failed: " + e.getMessage()));
             return Optional.empty();
@@ -425,7 +425,7 @@ public final class MajorUpgrades {
             if (wait == null || !wait.isFor(id, topology)) {
                 wait =
                         new TransactionWait(
-                                context.access(new Promise(topology.epoch(), book.token())),
+                                context.access(new Promise(topology.epoch(), journalStore.token())),
                                 id,
                                 topology.primary(),
                                 plan.timeout());
@@ -453,31 +453,31 @@ public final class MajorUpgrades {
      * Removes the inactive side. The replication slots are dropped first, because they can fill the
      * active side's disk.
      */
-    private void removeInactiveSide(MajorUpgrade order, Topology topology) {
-        if (!order.id().equals(tidied)) {
-            startTask(order, "tidy", () -> dropUpgradeObjects(order, topology));
+    private void removeInactiveSide(MajorUpgrade upgrade, Topology topology) {
+        if (!upgrade.id().equals(tidied)) {
+            startTask(upgrade, "tidy", () -> dropUpgradeObjects(upgrade, topology));
             return;
         }
-        ClusterSpec other = ClusterSpecReader.readStored(order.file());
-        Map<String, UpgradeProgress> told = book.requests().upgradeProgress(order);
-        if (nodes.restartAndDescribePending(order, other, told, Step.REMOVED).isEmpty()) {
+        ClusterSpec other = ClusterSpecReader.readStored(upgrade.file());
+        Map<String, UpgradeProgress> reported = journalStore.requests().upgradeProgress(upgrade);
+        if (nodes.restartAndDescribePending(upgrade, other, reported, Step.REMOVED).isEmpty()) {
             String last =
                     Stream.of(
-                                    Objects.requireNonNullElse(order.answer(), ""),
-                                    nodes.describeUndeletedData(order, other, told))
+                                    Objects.requireNonNullElse(upgrade.answer(), ""),
+                                    nodes.describeUndeletedData(upgrade, other, reported))
                             .filter(word -> !word.isEmpty())
                             .collect(Collectors.joining("; "));
-            answer(order.withState(State.OVER, last.isEmpty() ? null : last));
+            answer(upgrade.withState(State.OVER, last.isEmpty() ? null : last));
         }
     }
 
-    private MajorUpgrade dropUpgradeObjects(MajorUpgrade order, Topology topology)
+    private MajorUpgrade dropUpgradeObjects(MajorUpgrade upgrade, Topology topology)
             throws NodeException {
         try (SideDatabases serving = open(context.spec(), topology.primary())) {
             serving.replication().dropUpgradeObjects();
         }
-        tidied = order.id();
-        return order;
+        tidied = upgrade.id();
+        return upgrade;
     }
 
     private SideDatabases open(ClusterSpec spec, String node) throws NodeException {
@@ -492,14 +492,14 @@ public final class MajorUpgrades {
      * Starts a task outside the decider's thread, unless it is already running. A later call stores
      * the finished task's result in etcd.
      */
-    private void startTask(MajorUpgrade order, String name, Task task) {
+    private void startTask(MajorUpgrade upgrade, String name, Task task) {
         Work known = work;
         if (known == null || !known.name().equals(name)) {
-            if (!since.isDue(name)) {
+            if (!timers.isDue(name)) {
                 return;
             }
             CompletableFuture<MajorUpgrade> result = new CompletableFuture<>();
-            work = new Work(name, order, result);
+            work = new Work(name, upgrade, result);
             Thread.ofVirtual()
                     .name("major-upgrade")
                     .start(
@@ -518,37 +518,37 @@ public final class MajorUpgrades {
         work = null;
         known.result()
                 .whenComplete(
-                        (next, trouble) -> {
-                            if (trouble == null) {
+                        (next, problem) -> {
+                            if (problem == null) {
                                 // Discard the result if the record has changed in the meantime,
                                 // for example because an operator requested the next step.
-                                if (!next.equals(order) && order.equals(known.began())) {
+                                if (!next.equals(upgrade) && upgrade.equals(known.began())) {
                                     answer(next);
                                 }
                             } else {
                                 LOG.warnf(
                                         "major upgrade step failed step=%s cause=%s",
-                                        name, trouble.getMessage());
-                                since.postpone(name, REST);
-                                MajorUpgrade retrying = order.retrying(trouble.getMessage());
-                                if (!retrying.equals(order)) {
+                                        name, problem.getMessage());
+                                timers.postpone(name, RETRY_DELAY);
+                                MajorUpgrade retrying = upgrade.retrying(problem.getMessage());
+                                if (!retrying.equals(upgrade)) {
                                     answer(retrying);
                                 }
                             }
                         });
     }
 
-    private void say(MajorUpgrade order, String told) {
-        if (!told.equals(order.answer())) {
-            answer(order.withState(order.state(), told));
+    private void say(MajorUpgrade upgrade, String reported) {
+        if (!reported.equals(upgrade.answer())) {
+            answer(upgrade.withState(upgrade.state(), reported));
         }
     }
 
-    private void answer(MajorUpgrade order) {
-        LOG.infof("major upgrade state=%s %s", order.state(), order.message());
+    private void answer(MajorUpgrade upgrade) {
+        LOG.infof("major upgrade state=%s %s", upgrade.state(), upgrade.message());
         MajorUpgrade before = order();
-        book.requests().storeResult(order);
-        UpgradeEvents.of(decider.cluster(), before, order, context.clock().instant())
+        journalStore.requests().storeResult(upgrade);
+        UpgradeEvents.of(decider.cluster(), before, upgrade, context.clock().instant())
                 .ifPresent(context.events()::publish);
     }
 }

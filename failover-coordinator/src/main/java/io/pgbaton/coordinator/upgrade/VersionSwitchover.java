@@ -69,7 +69,7 @@ public final class VersionSwitchover {
 
     private final RecoveryContext context;
     private final ClusterSpec other;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
     private final Store store;
     private final StepTimes times;
@@ -82,12 +82,12 @@ public final class VersionSwitchover {
     public VersionSwitchover(
             RecoveryContext context,
             ClusterSpec other,
-            JournalStore book,
+            JournalStore journalStore,
             PoolPauses pauses,
             Store store) {
         this.context = context;
         this.other = other;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses = pauses;
         this.store = store;
         this.times = new StepTimes(context.clock());
@@ -99,18 +99,18 @@ public final class VersionSwitchover {
      * @throws SwitchoverAborted if the switch cannot begin; the active side is unchanged, and no
      *     client was paused
      */
-    public Outcome execute(MajorUpgrade order, TransactionDrain drain) throws SwitchoverAborted {
+    public Outcome execute(MajorUpgrade upgrade, TransactionDrain drain) throws SwitchoverAborted {
         Journal planned =
-                book.succession()
+                journalStore.succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
-                                order.publisher(),
+                                upgrade.publisher(),
                                 "to PostgreSQL "
-                                        + order.inactiveVersion()
+                                        + upgrade.inactiveVersion()
                                         + ", "
-                                        + order.switchReason(),
+                                        + upgrade.switchReason(),
                                 context.clock().instant());
-        QuorumRule rule = rule(planned, order.first());
+        QuorumRule rule = rule(planned, upgrade.first());
         NodeAccess access = context.access(planned.promise());
         NodeAccess there =
                 new NodeAccess(
@@ -119,49 +119,49 @@ public final class VersionSwitchover {
                         planned.promise(),
                         context.guard(),
                         context.timing());
-        try (SideDatabases from = open(context.spec(), order.publisher());
-                SideDatabases to = open(other, order.first());
-                ControlSession next = there.openControl(order.first());
-                PoolPauses.PauseWatch look = pauses.startWatching();
-                WriteHalt standstill = new WriteHalt(access, order.publisher());
-                WayBack back = new WayBack(to, order)) {
+        try (SideDatabases from = open(context.spec(), upgrade.publisher());
+                SideDatabases to = open(other, upgrade.first());
+                ControlSession next = there.openControl(upgrade.first());
+                PoolPauses.PauseWatch pauseWatch = pauses.startWatching();
+                WriteHalt writeHalt = new WriteHalt(access, upgrade.publisher());
+                WayBack back = new WayBack(to, upgrade)) {
             next.setOnce("default_transaction_read_only", "off");
             requireOwnArchive(from, to);
             // Take the catalogs' fingerprints before comparing them, so that any later change is
             // detected.
             Map<String, String> catalogs = from.comparison().catalogFingerprints(to);
-            requireNone(from.comparison().differences(to, catalogs.keySet()), order);
+            requireNone(from.comparison().differences(to, catalogs.keySet()), upgrade);
             to.maintenance().copySequencesFrom(from);
             arm(there, next, rule);
             awaitMark(from, to, Deadline.after(context.timing().switchover().multipliedBy(5)));
-            drain.awaitTransactions(standstill);
+            drain.awaitTransactions(writeHalt);
             times.recordStepEnd("calm", null);
-            Journal journal = book.succession().begin(planned, List.of());
+            Journal journal = journalStore.succession().begin(planned, List.of());
             context.tellStarted(journal, false);
             try {
-                standstill.prepare();
-                journal = book.write(times.addTo(journal).withPhase(RecoveryPhase.REVOKING));
-                Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
+                writeHalt.prepare();
+                journal = journalStore.write(times.addTo(journal).withPhase(RecoveryPhase.REVOKING));
+                Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, journal.epoch());
                 times.recordStepEnd("pause", null);
-                standstill.halt(topology().epoch(), deadline);
+                writeHalt.halt(topology().epoch(), deadline);
                 times.recordStepEnd("standstill", null);
                 awaitMark(from, to, deadline);
                 to.maintenance().copySequencesFrom(from);
-                requireSameSchema(from, to, catalogs, order);
-                requireNone(new RowComparison(from, to).runFinalComparison(order.agreed()), order);
-                to.writeGuard().makeActive(SideReplication.switchbackPublication(order));
+                requireSameSchema(from, to, catalogs, upgrade);
+                requireNone(new RowComparison(from, to).runFinalComparison(upgrade.agreed()), upgrade);
+                to.writeGuard().makeActive(SideReplication.switchbackPublication(upgrade));
                 times.recordStepEnd("followed", null);
                 Lsn marker = new Marking(there).write(next, rule);
                 if (!new Marking(there).awaitAcknowledged(next, rule, marker)) {
                     throw new SwitchoverAborted(
                             "too few standbys of "
-                                    + order.first()
+                                    + upgrade.first()
                                     + " have acknowledged the latest changes");
                 }
             } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
                 return rollBack(journal, e);
             }
-            return exchange(order, rule, back.confirm(), next);
+            return exchange(upgrade, rule, back.confirm(), next);
         } catch (NodeException e) {
             throw new SwitchoverAborted(e);
         } catch (HigherPromiseException e) {
@@ -179,9 +179,9 @@ public final class VersionSwitchover {
         private final String name;
         private boolean kept;
 
-        WayBack(SideDatabases side, MajorUpgrade order) throws NodeException {
+        WayBack(SideDatabases side, MajorUpgrade upgrade) throws NodeException {
             this.side = side;
-            this.name = SideReplication.switchbackPublication(order);
+            this.name = SideReplication.switchbackPublication(upgrade);
             // Notes what other clients have written to this side so far. From now on they must
             // not write to it.
             side.writeGuard().makeInactive(name);
@@ -257,19 +257,19 @@ public final class VersionSwitchover {
      * only the databases whose catalogs have changed.
      */
     private static void requireSameSchema(
-            SideDatabases from, SideDatabases to, Map<String, String> before, MajorUpgrade order)
+            SideDatabases from, SideDatabases to, Map<String, String> before, MajorUpgrade upgrade)
             throws NodeException, SwitchoverAborted {
         Map<String, String> changed = new TreeMap<>(from.comparison().catalogFingerprints(to));
         changed.entrySet().removeAll(before.entrySet());
         if (!changed.isEmpty()) {
-            requireNone(from.comparison().differences(to, changed.keySet()), order);
+            requireNone(from.comparison().differences(to, changed.keySet()), upgrade);
         }
     }
 
-    private static void requireNone(List<Difference> found, MajorUpgrade order)
+    private static void requireNone(List<Difference> found, MajorUpgrade upgrade)
             throws SwitchoverAborted {
         Optional<String> against =
-                Difference.describeUnaccepted(found, order.agreed(), order.switchCommand());
+                Difference.describeUnaccepted(found, upgrade.agreed(), upgrade.switchCommand());
         if (against.isPresent()) {
             throw new SwitchoverAborted(against.get());
         }
@@ -314,11 +314,11 @@ public final class VersionSwitchover {
     /** Rolls back to the active side's primary, as after an aborted switchover. */
     private Outcome rollBack(Journal journal, Exception why) {
         times.recordStepEnd(Journal.GIVEN_UP, String.valueOf(why.getMessage()));
-        Journal told = book.write(times.addTo(journal));
-        return new Switchover(context, book, pauses).resume(told);
+        Journal reported = journalStore.write(times.addTo(journal));
+        return new Switchover(context, journalStore, pauses).resume(reported);
     }
 
-    private Outcome exchange(MajorUpgrade order, QuorumRule rule, Lsn since, ControlSession next)
+    private Outcome exchange(MajorUpgrade upgrade, QuorumRule rule, Lsn since, ControlSession next)
             throws NodeException {
         DeclaredFile declared = DeclaredFile.of(store, context.spec().name());
         StoredSpec left = declared.current().orElseThrow();
@@ -329,21 +329,21 @@ public final class VersionSwitchover {
                                 .singleText());
         String why =
                 "switched to PostgreSQL %d by %s"
-                        .formatted(order.inactiveVersion(), order.requesterDescription());
+                        .formatted(upgrade.inactiveVersion(), upgrade.requesterDescription());
         Topology topology = Sealing.topology(context, rule, timeline, why);
-        MajorUpgrade exchanged = order.withSidesSwitched(left.yaml(), since, why);
+        MajorUpgrade exchanged = upgrade.withSidesSwitched(left.yaml(), since, why);
         Journal opening =
-                book.switchUpgradeSides(
+                journalStore.switchUpgradeSides(
                         topology,
                         exchanged,
                         declared.changesToReplaceWith(
-                                new StoredSpec(order.file(), order.author(), topology.since()),
+                                new StoredSpec(upgrade.file(), upgrade.author(), topology.since()),
                                 other));
         next.close();
-        return new Recovery(context.forOtherNodes(other), book).resume(opening);
+        return new Recovery(context.forOtherNodes(other), journalStore).resume(opening);
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 }

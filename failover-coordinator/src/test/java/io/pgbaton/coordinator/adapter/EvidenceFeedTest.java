@@ -90,7 +90,9 @@ class EvidenceFeedTest {
 
         // Then
         assertThat(feed.snapshot().of("pg1").values())
-                .extracting(sighting -> sighting.seen().vantage(), sighting -> sighting.seen().at())
+                .extracting(
+                        observation -> observation.seen().vantage(),
+                        observation -> observation.seen().at())
                 .containsExactlyInAnyOrder(
                         tuple("a", WALL.plusMillis(millis)),
                         tuple("b", WALL.plusMillis(millis - 250)));

@@ -22,12 +22,12 @@ class KafkaFallbackTest {
     void shouldRunForAsLongAsItIsNeeded() {
         // When
         needed.set(true);
-        look(KafkaFallback.PATIENCE);
+        look(KafkaFallback.TIMEOUT);
         int during = open.get();
-        look(KafkaFallback.PATIENCE);
+        look(KafkaFallback.TIMEOUT);
         int later = open.get();
         needed.set(false);
-        look(KafkaFallback.PATIENCE);
+        look(KafkaFallback.TIMEOUT);
 
         // Then
         assertThat(during).isOne();
@@ -44,7 +44,7 @@ class KafkaFallbackTest {
         // When
         for (int i = 0; i < 5; i++) {
             needed.set(true);
-            look(KafkaFallback.PATIENCE - 1);
+            look(KafkaFallback.TIMEOUT - 1);
             needed.set(false);
             look(1);
         }

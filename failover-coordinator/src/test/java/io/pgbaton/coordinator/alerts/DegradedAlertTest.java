@@ -26,7 +26,7 @@ class DegradedAlertTest {
 
         // Then
         told(1);
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -48,7 +48,7 @@ class DegradedAlertTest {
 
         // Then
         told(2);
-        assertThat(fixture.told.getLast())
+        assertThat(fixture.reported.getLast())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         opened -> {
@@ -69,7 +69,7 @@ class DegradedAlertTest {
 
         // Then
         told(2);
-        assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
+        assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
     @Test
@@ -83,7 +83,7 @@ class DegradedAlertTest {
 
         // Then
         told(2);
-        assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
+        assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
     @Test
@@ -92,11 +92,11 @@ class DegradedAlertTest {
         alert.check(rule(2));
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     private void told(int events) {
-        await().untilAsserted(() -> assertThat(fixture.told).hasSize(events));
+        await().untilAsserted(() -> assertThat(fixture.reported).hasSize(events));
     }
 
     private static QuorumRule rule(int n) {

@@ -29,8 +29,8 @@ class GrantsAlertTest {
         alert.check(fixture.evidence());
 
         // Then
-        await().until(() -> !fixture.told.isEmpty());
-        assertThat(fixture.told)
+        await().until(() -> !fixture.reported.isEmpty());
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -53,8 +53,8 @@ class GrantsAlertTest {
         alert.check(fixture.evidence());
 
         // Then
-        await().until(() -> !fixture.told.isEmpty());
-        assertThat(fixture.told).singleElement().isInstanceOf(AlertOpened.class);
+        await().until(() -> !fixture.reported.isEmpty());
+        assertThat(fixture.reported).singleElement().isInstanceOf(AlertOpened.class);
     }
 
     @Test
@@ -62,7 +62,7 @@ class GrantsAlertTest {
         // Given
         fixture.answers("pg2", DeciderFixture.hidden());
         alert.check(fixture.evidence());
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
 
         // When
         fixture.healthy();
@@ -70,8 +70,8 @@ class GrantsAlertTest {
         alert.check(fixture.evidence());
 
         // Then
-        await().until(() -> fixture.told.size() > 1);
-        assertThat(fixture.told.subList(1, fixture.told.size()))
+        await().until(() -> fixture.reported.size() > 1);
+        assertThat(fixture.reported.subList(1, fixture.reported.size()))
                 .singleElement()
                 .isInstanceOf(AlertResolved.class);
     }
@@ -82,6 +82,6 @@ class GrantsAlertTest {
         alert.check(fixture.evidence());
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 }

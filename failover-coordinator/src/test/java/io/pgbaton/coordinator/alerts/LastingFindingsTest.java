@@ -18,7 +18,7 @@ class LastingFindingsTest {
 
     private static final Finding GONE = new Finding(Kind.STANDBY_MISSING, "pg2", false, "gone");
     private static final Finding PAUSED = new Finding(Kind.POOL_PAUSED, "rw", true, "paused");
-    private static final int PATIENCE = (int) Kind.STANDBY_MISSING.firingDelay().toSeconds();
+    private static final int TIMEOUT = (int) Kind.STANDBY_MISSING.firingDelay().toSeconds();
 
     private final DeciderFixture fixture = new DeciderFixture("");
     private Epoch epoch = new Epoch(4);
@@ -27,11 +27,11 @@ class LastingFindingsTest {
     @Test
     void shouldAlertOnceForAPersistentFinding() {
         // When
-        lookFor(lasting(), PATIENCE * 3, GONE);
+        lookFor(lasting(), TIMEOUT * 3, GONE);
 
         // Then
-        await().until(() -> !fixture.told.isEmpty());
-        assertThat(fixture.told)
+        await().until(() -> !fixture.reported.isEmpty());
+        assertThat(fixture.reported)
                 .singleElement()
                 .isEqualTo(
                         new AlertOpened(
@@ -51,8 +51,8 @@ class LastingFindingsTest {
 
         // When
         for (int times = 0; times < 5; times++) {
-            lookFor(lasting, PATIENCE - 2, GONE);
-            lookFor(lasting, PATIENCE);
+            lookFor(lasting, TIMEOUT - 2, GONE);
+            lookFor(lasting, TIMEOUT);
         }
 
         // Then
@@ -72,23 +72,23 @@ class LastingFindingsTest {
         }
 
         // Then
-        await().until(() -> !fixture.told.isEmpty());
-        assertThat(fixture.told).singleElement().isInstanceOf(AlertOpened.class);
+        await().until(() -> !fixture.reported.isEmpty());
+        assertThat(fixture.reported).singleElement().isInstanceOf(AlertOpened.class);
     }
 
     @Test
     void shouldResolveAPredecessorsAlertOnceTheFindingIsGone() {
         // Given
-        lookFor(lasting(), PATIENCE + 1, GONE);
+        lookFor(lasting(), TIMEOUT + 1, GONE);
         await().until(() -> !fixture.store.list(Key.alertsPrefix("orders")).entries().isEmpty());
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
 
         // When
-        lookFor(lasting(), PATIENCE);
+        lookFor(lasting(), TIMEOUT);
 
         // Then
-        await().until(() -> fixture.told.size() > 1);
-        assertThat(fixture.told.getLast())
+        await().until(() -> fixture.reported.size() > 1);
+        assertThat(fixture.reported.getLast())
                 .isEqualTo(
                         new AlertResolved("orders", "pg2", "standby-missing", DeciderFixture.NOW));
     }
@@ -105,27 +105,27 @@ class LastingFindingsTest {
         lookFor(lasting, 2, PAUSED);
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
 
         // When
         lookFor(lasting, 15, PAUSED);
 
         // Then
-        assertThat(fixture.told).isNotEmpty();
+        assertThat(fixture.reported).isNotEmpty();
     }
 
     @Test
     void shouldTimeAFindingFromZeroInANewEpoch() {
         // Given
         LastingFindings lasting = new LastingFindings(fixture.store, fixture.context, () -> nanos);
-        lookFor(lasting, PATIENCE - 2, GONE);
+        lookFor(lasting, TIMEOUT - 2, GONE);
 
         // When
         epoch = epoch.next();
-        lookFor(lasting, PATIENCE - 2, GONE);
+        lookFor(lasting, TIMEOUT - 2, GONE);
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     private LastingFindings lasting() {

@@ -70,7 +70,7 @@ class MisroutedPoolAlertTest {
         lookFor(watch, 60);
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     @Test
@@ -86,7 +86,7 @@ class MisroutedPoolAlertTest {
         watch.check(fixture.topology("pg2", 5));
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     @Test
@@ -94,7 +94,7 @@ class MisroutedPoolAlertTest {
         // Given
         MisroutedPoolAlert watch = watch(fixture.alerting());
         lookFor(watch, 20);
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
 
         // When
         applied(4);
@@ -111,7 +111,7 @@ class MisroutedPoolAlertTest {
     void shouldResolveTheAlertOfAPoolRemovedFromTheClusterFile() {
         // Given
         lookFor(watch(fixture.alerting()), 20);
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
         await().until(() -> !fixture.store.list(Key.alertsPrefix("orders")).entries().isEmpty());
 
         // When
@@ -153,13 +153,13 @@ class MisroutedPoolAlertTest {
     }
 
     private AlertOpened opened() {
-        assertThat(fixture.told).isNotEmpty().allMatch(AlertOpened.class::isInstance);
-        return (AlertOpened) fixture.told.getFirst();
+        assertThat(fixture.reported).isNotEmpty().allMatch(AlertOpened.class::isInstance);
+        return (AlertOpened) fixture.reported.getFirst();
     }
 
     private void assertResolved() {
-        await().until(() -> fixture.told.size() > 1);
-        assertThat(fixture.told.getLast())
+        await().until(() -> fixture.reported.size() > 1);
+        assertThat(fixture.reported.getLast())
                 .isEqualTo(
                         new AlertResolved(
                                 "orders",

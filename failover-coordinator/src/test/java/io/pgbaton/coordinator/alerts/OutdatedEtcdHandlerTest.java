@@ -26,11 +26,11 @@ class OutdatedEtcdHandlerTest {
 
     private final DeciderFixture fixture = new DeciderFixture("").healthy();
     private long nanos;
-    private final OutdatedEtcdHandler behind =
+    private final OutdatedEtcdHandler outdatedEtcd =
             new OutdatedEtcdHandler(
                     fixture.context,
-                    fixture.book,
-                    new Refusals(fixture.context, fixture.book),
+                    fixture.journalStore,
+                    new Refusals(fixture.context, fixture.journalStore),
                     () -> nanos);
 
     @Test
@@ -39,10 +39,10 @@ class OutdatedEtcdHandlerTest {
         fixture.answers(
                 "pg2",
                 DeciderFixture.promised(
-                        DeciderFixture.standby("pg2"), "4_" + fixture.book.token()));
+                        DeciderFixture.standby("pg2"), "4_" + fixture.journalStore.token()));
 
         // Then
-        assertThat(behind.isOutdated(fixture.evidence())).isFalse();
+        assertThat(outdatedEtcd.isOutdated(fixture.evidence())).isFalse();
     }
 
     @Test
@@ -51,10 +51,10 @@ class OutdatedEtcdHandlerTest {
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
 
         // When
-        Optional<Outcome> tried = behind.refuseOrRecover(fixture.evidence());
+        Optional<Outcome> tried = outdatedEtcd.refuseOrRecover(fixture.evidence());
 
         // Then
-        assertThat(behind.isOutdated(fixture.evidence())).isTrue();
+        assertThat(outdatedEtcd.isOutdated(fixture.evidence())).isTrue();
         assertThat(tried).isEmpty();
         Refusal refusal = fixture.store.get(Key.refusal("orders")).orElseThrow().value();
         assertThat(refusal.veto()).isEqualTo(Refusal.ETCD_BEHIND);
@@ -67,14 +67,14 @@ class OutdatedEtcdHandlerTest {
     void shouldAlertIfEtcdStaysBehind() {
         // Given
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "5_3"));
-        behind.refuseOrRecover(fixture.evidence());
+        outdatedEtcd.refuseOrRecover(fixture.evidence());
 
         // When
         pass(Duration.ofSeconds(11));
-        behind.refuseOrRecover(fixture.evidence());
+        outdatedEtcd.refuseOrRecover(fixture.evidence());
 
         // Then
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .filteredOn(AlertOpened.class::isInstance)
                 .singleElement()
                 .extracting(event -> ((AlertOpened) event).alert())
@@ -85,22 +85,25 @@ class OutdatedEtcdHandlerTest {
     @Test
     void shouldAllowAnInterruptedAdoptionToBeRepeated() {
         // Given
-        JournalStore book =
+        JournalStore journalStore =
                 new JournalStore(
                         new MemoryStore(),
                         "orders",
                         new LeaderGuard(Key.decider("orders"), 42),
                         step -> {});
-        book.load();
-        OutdatedEtcdHandler behind =
+        journalStore.load();
+        OutdatedEtcdHandler outdatedEtcd =
                 new OutdatedEtcdHandler(
-                        fixture.context, book, new Refusals(fixture.context, book), () -> nanos);
+                        fixture.context,
+                        journalStore,
+                        new Refusals(fixture.context, journalStore),
+                        () -> nanos);
 
         // When
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "1_42"));
-        boolean unfinished = behind.isOutdated(fixture.evidence());
+        boolean unfinished = outdatedEtcd.isOutdated(fixture.evidence());
         fixture.answers("pg2", DeciderFixture.promised(DeciderFixture.standby("pg2"), "1_43"));
-        boolean ofAnotherStore = behind.isOutdated(fixture.evidence());
+        boolean ofAnotherStore = outdatedEtcd.isOutdated(fixture.evidence());
 
         // Then
         assertThat(unfinished).isFalse();
@@ -116,10 +119,10 @@ class OutdatedEtcdHandlerTest {
         fixture.store.put(
                 Key.putBack("orders"),
                 new RestoredKeysFlag("ann", DeciderFixture.NOW, DeciderFixture.NOW));
-        fixture.book.load();
+        fixture.journalStore.load();
 
         // Then
-        assertThat(behind.isOutdated(fixture.evidence())).isTrue();
+        assertThat(outdatedEtcd.isOutdated(fixture.evidence())).isTrue();
     }
 
     @Test
@@ -129,7 +132,7 @@ class OutdatedEtcdHandlerTest {
         fixture.store.put(Key.consent("orders"), new Consent("ann", DeciderFixture.NOW));
 
         // When
-        Optional<Outcome> tried = behind.refuseOrRecover(fixture.evidence());
+        Optional<Outcome> tried = outdatedEtcd.refuseOrRecover(fixture.evidence());
 
         // Then
         assertThat(tried)
@@ -150,7 +153,7 @@ class OutdatedEtcdHandlerTest {
         pass(Duration.ofHours(1));
 
         // When
-        Optional<Outcome> tried = behind.refuseOrRecover(fixture.evidence());
+        Optional<Outcome> tried = outdatedEtcd.refuseOrRecover(fixture.evidence());
 
         // Then
         assertThat(tried).isEmpty();

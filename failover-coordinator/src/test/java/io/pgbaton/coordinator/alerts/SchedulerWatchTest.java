@@ -32,7 +32,7 @@ class SchedulerWatchTest {
         lookFor(watch, 5);
 
         // Then
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -57,7 +57,7 @@ class SchedulerWatchTest {
         lookFor(watch, 4);
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     @Test
@@ -65,7 +65,7 @@ class SchedulerWatchTest {
         // Given
         SchedulerWatch watch = watch(fixture.alerting());
         lookFor(watch, 5);
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
 
         // When
         elect();
@@ -82,7 +82,7 @@ class SchedulerWatchTest {
     void shouldResolveTheAlertIfBackupsAreRemovedFromTheClusterFile() {
         // Given
         lookFor(watch(fixture.alerting()), 5);
-        await().until(() -> !fixture.told.isEmpty());
+        await().until(() -> !fixture.reported.isEmpty());
 
         // When
         watch(withoutBackups(fixture.alerting())).check();
@@ -104,7 +104,7 @@ class SchedulerWatchTest {
         watch.check();
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     private SchedulerWatch watch(RecoveryContext context) {
@@ -137,8 +137,8 @@ class SchedulerWatchTest {
     }
 
     private void assertResolved() {
-        await().until(() -> fixture.told.size() > 1);
-        assertThat(fixture.told.getLast())
+        await().until(() -> fixture.reported.size() > 1);
+        assertThat(fixture.reported.getLast())
                 .isEqualTo(
                         new AlertResolved(
                                 "orders", "orders", "no-backup-scheduler", DeciderFixture.NOW));

@@ -44,7 +44,7 @@ class SuspicionWriterTest {
                     new JournalStore(
                             fixture.store,
                             "orders",
-                            new LeaderGuard(Key.decider("orders"), fixture.book.token()),
+                            new LeaderGuard(Key.decider("orders"), fixture.journalStore.token()),
                             this::checkLease),
                     fixture.store.lease(Duration.ofHours(1)));
 

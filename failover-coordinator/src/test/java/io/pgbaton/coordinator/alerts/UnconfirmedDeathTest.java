@@ -30,8 +30,8 @@ class UnconfirmedDeathTest {
     private final UnconfirmedDeath unconfirmedDeath =
             new UnconfirmedDeath(
                     fixture.context,
-                    fixture.book,
-                    new Refusals(fixture.context, fixture.book),
+                    fixture.journalStore,
+                    new Refusals(fixture.context, fixture.journalStore),
                     nanos::get);
 
     @Test
@@ -49,13 +49,13 @@ class UnconfirmedDeathTest {
         assertThat(refusal.veto()).isEqualTo("too-few-reachable");
         assertThat(refusal.reason()).startsWith("pg1 is proven dead, but too few voters");
         assertThat(refusal.nodes()).isEqualTo(Map.of("pg2", "is unreachable"));
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         RecoveryRefused.class,
-                        told -> assertThat(told.nodes()).containsOnlyKeys("pg2"));
-        assertThat(fixture.book.openJournal()).isEmpty();
-        assertThat(fixture.book.epochs()).hasSize(1);
+                        reported -> assertThat(reported.nodes()).containsOnlyKeys("pg2"));
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
+        assertThat(fixture.journalStore.epochs()).hasSize(1);
     }
 
     @Test
@@ -69,7 +69,7 @@ class UnconfirmedDeathTest {
         lasts(LASTING);
 
         // Then
-        assertThat(fixture.told).hasSize(1);
+        assertThat(fixture.reported).hasSize(1);
     }
 
     /** In every failover, the vantages briefly see the failure before the voters do. */
@@ -135,10 +135,10 @@ class UnconfirmedDeathTest {
         assertThat(refusal.veto()).isEqualTo("monitor-blind");
         assertThat(refusal.reason()).contains("pg1", "lacks the privilege");
         assertThat(refusal.nodes()).containsOnlyKeys("pg2", "pg3");
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .hasAtLeastOneElementOfType(AlertOpened.class)
                 .hasAtLeastOneElementOfType(RecoveryRefused.class);
-        assertThat(fixture.book.openJournal()).isEmpty();
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
     }
 
     /** Simulates that pg1 is down and its voters are cut off from it. */
@@ -164,6 +164,6 @@ class UnconfirmedDeathTest {
     }
 
     private Optional<Refusal> refusal() {
-        return fixture.book.notices().refusal();
+        return fixture.journalStore.notices().refusal();
     }
 }

@@ -16,7 +16,7 @@ class VerdictRecorderTest {
 
     private final FakeDecider decider = new FakeDecider();
     private final VerdictRecorder recorder =
-            new VerdictRecorder(decider.context, decider.book, decider::nanos);
+            new VerdictRecorder(decider.context, decider.journalStore, decider::nanos);
 
     private void judged(Verdict verdict) {
         recorder.update(FakeDecider.TOPOLOGY, Judgements.of(verdict, "a reason"));
@@ -34,28 +34,28 @@ class VerdictRecorderTest {
         lasting(new Verdict.Healthy());
 
         // Then
-        assertThat(decider.book.notices().verdict()).isEmpty();
-        assertThat(decider.told).isEmpty();
+        assertThat(decider.journalStore.notices().verdict()).isEmpty();
+        assertThat(decider.reported).isEmpty();
     }
 
     @Test
     void shouldStoreAPersistentVerdict() {
         // Given
         judged(new Verdict.UnreachableFrom(List.of("c")));
-        assertThat(decider.book.notices().verdict()).isEmpty();
+        assertThat(decider.journalStore.notices().verdict()).isEmpty();
 
         // When
         lasting(new Verdict.UnreachableFrom(List.of("b", "c")));
 
         // Then
-        assertThat(decider.book.notices().verdict())
+        assertThat(decider.journalStore.notices().verdict())
                 .hasValueSatisfying(
                         stored -> {
                             assertThat(stored.verdict()).isEqualTo("unreachable-from");
                             assertThat(stored.primary()).isEqualTo("pg2");
                             assertThat(stored.reason()).isEqualTo("a reason");
                         });
-        assertThat(decider.told).isEmpty();
+        assertThat(decider.reported).isEmpty();
     }
 
     /**
@@ -69,7 +69,7 @@ class VerdictRecorderTest {
         judged(new Verdict.Dead());
 
         // Then
-        assertThat(decider.book.notices().verdict()).isEmpty();
+        assertThat(decider.journalStore.notices().verdict()).isEmpty();
     }
 
     @Test
@@ -78,7 +78,7 @@ class VerdictRecorderTest {
         judged(new Verdict.Zombie(List.of("pg1")));
 
         // Then
-        assertThat(decider.book.notices().verdict())
+        assertThat(decider.journalStore.notices().verdict())
                 .get()
                 .extracting("verdict")
                 .isEqualTo("zombie");
@@ -92,8 +92,8 @@ class VerdictRecorderTest {
         lasting(new Verdict.Healthy());
 
         // Then
-        assertThat(decider.book.notices().verdict()).isEmpty();
-        assertThat(decider.told)
+        assertThat(decider.journalStore.notices().verdict()).isEmpty();
+        assertThat(decider.reported)
                 .satisfiesExactly(
                         opened ->
                                 assertThat(opened)
@@ -120,7 +120,7 @@ class VerdictRecorderTest {
         // Given
         lasting(new Verdict.ReadOnly());
         VerdictRecorder successor =
-                new VerdictRecorder(decider.context, decider.book, decider::nanos);
+                new VerdictRecorder(decider.context, decider.journalStore, decider::nanos);
         Judgement healthy = Judgements.of(new Verdict.Healthy(), "answers");
 
         // When
@@ -129,7 +129,7 @@ class VerdictRecorderTest {
         successor.update(FakeDecider.TOPOLOGY, healthy);
 
         // Then
-        assertThat(decider.told.getLast())
+        assertThat(decider.reported.getLast())
                 .isInstanceOfSatisfying(
                         AlertResolved.class,
                         alert -> assertThat(alert.alert()).isEqualTo("read-only"));

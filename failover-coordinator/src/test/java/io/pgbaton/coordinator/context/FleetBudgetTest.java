@@ -84,7 +84,7 @@ class FleetBudgetTest {
     @Test
     void shouldCountAFailoverInTheTransactionThatBeginsIt() {
         // When
-        new Recovery(fixture.context, fixture.book)
+        new Recovery(fixture.context, fixture.journalStore)
                 .begin(
                         "pg1",
                         "dead",
@@ -116,12 +116,12 @@ class FleetBudgetTest {
                 .isThrownBy(
                         () ->
                                 Epochs.begin(
-                                        fixture.book,
+                                        fixture.journalStore,
                                         "pg1",
                                         "dead",
                                         DeciderFixture.NOW,
                                         List.of(stale)));
-        assertThat(fixture.book.openJournal()).isEmpty();
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
     }
 
     @Test

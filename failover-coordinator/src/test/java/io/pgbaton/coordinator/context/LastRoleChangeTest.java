@@ -64,7 +64,7 @@ class LastRoleChangeTest {
         lastRoleChange.recordSeal("pg1", "pg2");
 
         // When
-        pass(AgedObservation.FRESH.plusNanos(1));
+        pass(AgedObservation.MAX_AGE.plusNanos(1));
 
         // Then
         assertThat(lastRoleChange.withoutObsolete(evidence)).isEqualTo(evidence);
@@ -135,10 +135,10 @@ class LastRoleChangeTest {
                         (node, seen) -> {
                             Map<String, AgedObservation> older = new HashMap<>();
                             seen.forEach(
-                                    (vantage, sighting) ->
+                                    (vantage, observation) ->
                                             older.put(
                                                     vantage,
-                                                    new AgedObservation(sighting.seen(), AGE)));
+                                                    new AgedObservation(observation.seen(), AGE)));
                             aged.put(node, older);
                         });
         return new Evidence(aged);

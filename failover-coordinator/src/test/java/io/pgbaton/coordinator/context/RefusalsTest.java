@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RefusalsTest {
 
     private final DeciderFixture fixture = new DeciderFixture("");
-    private final Refusals refusals = new Refusals(fixture.context, fixture.book);
+    private final Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
 
     @Test
     void shouldAlertOnceIfThereIsNoPrimaryForLong() {
@@ -25,7 +25,7 @@ class RefusalsTest {
         boolean early = !alerts().isEmpty();
 
         // When
-        fixture.pass(Refusals.LASTING);
+        fixture.pass(Refusals.ALERT_DELAY);
         refuse(Veto.TOO_FEW_REACHABLE);
         refuse(Veto.TOO_FEW_REACHABLE);
 
@@ -38,7 +38,7 @@ class RefusalsTest {
     void shouldNotAlertForABriefRefusal() {
         // Given
         refuse(Veto.TOO_FEW_REACHABLE);
-        fixture.pass(Refusals.LASTING);
+        fixture.pass(Refusals.ALERT_DELAY);
         refusals.clear();
 
         // When
@@ -52,7 +52,7 @@ class RefusalsTest {
     void shouldAlertImmediatelyIfOnlyAnOperatorsCommandIsMissing() {
         // When
         refuse(Veto.ON_HOLD);
-        fixture.pass(Refusals.LASTING);
+        fixture.pass(Refusals.ALERT_DELAY);
         refuse(Veto.ON_HOLD);
 
         // Then
@@ -68,7 +68,7 @@ class RefusalsTest {
                 new FiringAlert("orders", "not-adoptable", "critical", "", "", DeciderFixture.NOW));
 
         // When
-        new Refusals(fixture.alerting(), fixture.book).clear();
+        new Refusals(fixture.alerting(), fixture.journalStore).clear();
 
         // Then
         await().until(() -> fixture.store.get(key).isEmpty());
@@ -79,9 +79,9 @@ class RefusalsTest {
     }
 
     private List<String> alerts() {
-        return fixture.told.stream()
+        return fixture.reported.stream()
                 .filter(AlertOpened.class::isInstance)
-                .map(told -> ((AlertOpened) told).alert())
+                .map(reported -> ((AlertOpened) reported).alert())
                 .toList();
     }
 }

@@ -50,7 +50,7 @@ class VetoesTest {
     void shouldKeepTheHoldAfterAFailoverUntilItIsAcknowledged() {
         // Given
         DeciderFixture fixture = convicted("");
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .hold(
                         new Hold(
@@ -64,7 +64,7 @@ class VetoesTest {
         assertThat(standing(fixture, 0).orElseThrow().veto()).isEqualTo(Veto.ON_HOLD);
 
         // When
-        fixture.book.requests().hold(null);
+        fixture.journalStore.requests().hold(null);
 
         // Then
         assertThat(standing(fixture, 0)).isEmpty();
@@ -84,7 +84,7 @@ class VetoesTest {
         // Then
         assertThat(objection.veto()).isEqualTo(Veto.FLEET_BUDGET);
         assertThat(objection.text()).contains("3 clusters", "the limit is 3");
-        assertThat(fixture.book.requests().hold().orElseThrow().kind())
+        assertThat(fixture.journalStore.requests().hold().orElseThrow().kind())
                 .isEqualTo(Hold.Kind.FLEET_BUDGET);
     }
 
@@ -119,7 +119,7 @@ class VetoesTest {
         vetoes.releaseFleetHold();
 
         // Then
-        assertThat(fixture.book.requests().hold()).isEmpty();
+        assertThat(fixture.journalStore.requests().hold()).isEmpty();
     }
 
     @Test
@@ -127,13 +127,13 @@ class VetoesTest {
         // Given
         DeciderFixture fixture = convicted("");
         Hold theirs = new Hold(Hold.Kind.OPERATOR, "ann", "racks", DeciderFixture.NOW, null);
-        fixture.book.requests().hold(theirs);
+        fixture.journalStore.requests().hold(theirs);
 
         // When
         vetoes(fixture, 0).releaseFleetHold();
 
         // Then
-        assertThat(fixture.book.requests().hold()).contains(theirs);
+        assertThat(fixture.journalStore.requests().hold()).contains(theirs);
     }
 
     @Test
@@ -141,8 +141,8 @@ class VetoesTest {
         // Given
         DeciderFixture fixture = convicted("");
         Topology topology = fixture.topology("pg1");
-        Refusals refusals = new Refusals(fixture.context, fixture.book);
-        Refusals successors = new Refusals(fixture.context, fixture.book);
+        Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
+        Refusals successors = new Refusals(fixture.context, fixture.journalStore);
 
         // When
         refusals.report(topology.epoch(), Veto.ON_HOLD, "dead, but held", Map.of());
@@ -150,7 +150,7 @@ class VetoesTest {
         successors.clear();
 
         // Then
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .filteredOn(AlertOpened.class::isInstance)
                 .singleElement()
                 .isInstanceOfSatisfying(
@@ -159,22 +159,22 @@ class VetoesTest {
                             assertThat(alert.alert()).isEqualTo("on-hold");
                             assertThat(alert.text()).endsWith("pgbaton release");
                         });
-        assertThat(fixture.told).filteredOn(AlertResolved.class::isInstance).hasSize(1);
+        assertThat(fixture.reported).filteredOn(AlertResolved.class::isInstance).hasSize(1);
     }
 
     @Test
     void shouldNotAlertIfNoCommandHelps() {
         // Given
         DeciderFixture fixture = convicted("");
-        Refusals refusals = new Refusals(fixture.context, fixture.book);
+        Refusals refusals = new Refusals(fixture.context, fixture.journalStore);
 
         // When
         refusals.report(fixture.topology("pg1").epoch(), Veto.TOO_FEW_REACHABLE, "few", Map.of());
         refusals.clear();
 
         // Then
-        assertThat(fixture.told).noneMatch(AlertOpened.class::isInstance);
-        assertThat(fixture.told).noneMatch(AlertResolved.class::isInstance);
+        assertThat(fixture.reported).noneMatch(AlertOpened.class::isInstance);
+        assertThat(fixture.reported).noneMatch(AlertResolved.class::isInstance);
     }
 
     private static Optional<Vetoes.Objection> standing(DeciderFixture fixture, int others) {
@@ -197,7 +197,7 @@ class VetoesTest {
         Versioned<FleetLedger> stored = new Versioned<>(ledger, 1, 1);
         return new Vetoes(
                 fixture.context,
-                fixture.book,
+                fixture.journalStore,
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 5, () -> Optional.of(stored)),
                 new AsyncDataLossEstimate());
     }

@@ -39,7 +39,7 @@ class BrokenStorageTest {
                                 }
                             });
     private final BrokenStorage storage =
-            new BrokenStorage(decider.context, decider.book, decider::nanos, Runnable::run);
+            new BrokenStorage(decider.context, decider.journalStore, decider::nanos, Runnable::run);
 
     @Test
     void shouldConvictOnlyWhileALastingErrorIsConfirmedByTheVoters() {

@@ -49,16 +49,16 @@ public final class DeciderFixture {
     public static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
 
     public final MemoryStore store = new MemoryStore();
-    public final List<Event> told = new CopyOnWriteArrayList<>();
-    public final JournalStore book;
+    public final List<Event> reported = new CopyOnWriteArrayList<>();
+    public final JournalStore journalStore;
     public final RecoveryContext context;
-    private final Map<String, Map<String, AgedObservation>> sights = new HashMap<>();
+    private final Map<String, Map<String, AgedObservation>> snapshots = new HashMap<>();
     private Instant now = NOW;
 
     /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
     public DeciderFixture(String more) {
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
-        book =
+        journalStore =
                 new JournalStore(
                         store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
@@ -69,10 +69,10 @@ public final class DeciderFixture {
                         },
                         step -> {},
                         Timing.DEFAULT,
-                        told::add,
+                        reported::add,
                         new SetClock());
-        book.load();
-        book.adopt(topology("pg1"));
+        journalStore.load();
+        journalStore.adopt(topology("pg1"));
     }
 
     /**
@@ -102,13 +102,13 @@ public final class DeciderFixture {
      * from there.
      */
     public RecoveryContext alerting() {
-        AlertBoard alerts = new AlertBoard(store, "orders", null, told::add);
+        AlertBoard alerts = new AlertBoard(store, "orders", null, reported::add);
         return new RecoveryContext(
                 context.spec(),
                 context.dialer(),
                 context.guard(),
                 context.timing(),
-                new AlertRouter(alerts, told::add, context.clock()),
+                new AlertRouter(alerts, reported::add, context.clock()),
                 context.clock());
     }
 
@@ -141,7 +141,7 @@ public final class DeciderFixture {
                 fleet,
                 context.dialer(),
                 Timing.DEFAULT,
-                told::add,
+                reported::add,
                 context.clock(),
                 host -> {});
     }
@@ -167,15 +167,16 @@ public final class DeciderFixture {
 
     private void sees(String node, ProbeOutcome outcome, @Nullable NodeState state) {
         for (String vantage : List.of("a", "b", "c")) {
-            sights.computeIfAbsent(node, n -> new HashMap<>())
+            snapshots
+                    .computeIfAbsent(node, n -> new HashMap<>())
                     .put(vantage, sighting(vantage, node, outcome, state));
         }
     }
 
     /** Returns evidence that consists only of one node's state, as observed from one vantage. */
     public static Evidence seen(String node, NodeState state) {
-        AgedObservation sighting = sighting("a", node, ProbeOutcome.ANSWERED, state);
-        return new Evidence(Map.of(node, Map.of("a", sighting)));
+        AgedObservation observation = sighting("a", node, ProbeOutcome.ANSWERED, state);
+        return new Evidence(Map.of(node, Map.of("a", observation)));
     }
 
     private static AgedObservation sighting(
@@ -190,7 +191,7 @@ public final class DeciderFixture {
 
     public Evidence evidence() {
         Map<String, Map<String, AgedObservation>> all = new HashMap<>();
-        sights.forEach((node, of) -> all.put(node, Map.copyOf(of)));
+        snapshots.forEach((node, of) -> all.put(node, Map.copyOf(of)));
         return new Evidence(all);
     }
 

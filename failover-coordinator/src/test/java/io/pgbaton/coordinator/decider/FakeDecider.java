@@ -37,9 +37,9 @@ public final class FakeDecider {
 
     private final AtomicLong nanos = new AtomicLong();
 
-    public final List<Event> told = new CopyOnWriteArrayList<>();
+    public final List<Event> reported = new CopyOnWriteArrayList<>();
     final MemoryStore store = new MemoryStore();
-    public final JournalStore book;
+    public final JournalStore journalStore;
     public final RecoveryContext context;
 
     public FakeDecider() {
@@ -53,7 +53,7 @@ public final class FakeDecider {
         long token =
                 store.put(Key.decider("orders"), new Member("d1", "d1:8082", Instant.EPOCH))
                         .revision();
-        book =
+        journalStore =
                 new JournalStore(
                         store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
         context =
@@ -62,9 +62,9 @@ public final class FakeDecider {
                         dialer,
                         step -> {},
                         Timing.DEFAULT,
-                        told::add,
+                        reported::add,
                         Clock.systemUTC());
-        book.load();
+        journalStore.load();
     }
 
     public long nanos() {

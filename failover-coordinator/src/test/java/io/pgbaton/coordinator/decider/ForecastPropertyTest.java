@@ -51,7 +51,7 @@ class ForecastPropertyTest {
         private DeciderFixture with(boolean alive) {
             DeciderFixture fixture = new DeciderFixture(file);
             if (held) {
-                fixture.book
+                fixture.journalStore
                         .requests()
                         .hold(
                                 new Hold(
@@ -157,15 +157,15 @@ class ForecastPropertyTest {
     @Property
     void shouldFindThatNoStandbyCanReplaceThePrimary(@ForAll("clusters") Cluster cluster) {
         // Given
-        FailureForecast outlook = outlook(cluster);
+        FailureForecast forecast = outlook(cluster);
         boolean meant = cluster.held || cluster.file.contains("manual");
 
         // When
-        boolean found = Forecast.noSuccessorFinding(outlook).isPresent();
+        boolean found = Forecast.noSuccessorFinding(forecast).isPresent();
 
         // Then
         assertThat(found)
-                .isEqualTo(!meant && !outlook.losses().getFirst().then().endsWith(" takes over"));
+                .isEqualTo(!meant && !forecast.losses().getFirst().then().endsWith(" takes over"));
     }
 
     @Example
@@ -211,7 +211,7 @@ class ForecastPropertyTest {
         Versioned<FleetLedger> none = new Versioned<>(FleetLedger.EMPTY, 1, 1);
         return new Vetoes(
                 fixture.context,
-                fixture.book,
+                fixture.journalStore,
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 5, () -> Optional.of(none)),
                 new AsyncDataLossEstimate());
     }

@@ -54,11 +54,11 @@ class StreamingEngineTest {
 
     private final SeenCluster cluster = new SeenCluster();
     private final RecoveryFixture fixture = new RecoveryFixture();
-    private final JournalStore book = fixture.book;
+    private final JournalStore journalStore = fixture.journalStore;
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
     private final RecoveryContext context = ofFour(fixture.context(dialer));
     private final Instant now = context.clock().instant();
-    private final StreamingEngine engine = engine(cluster, context, book, fixture.store);
+    private final StreamingEngine engine = engine(cluster, context, journalStore, fixture.store);
 
     StreamingEngineTest() {
         fixture.nodes.add("r4");
@@ -83,7 +83,7 @@ class StreamingEngineTest {
 
         // Then
         assertThat(engine.wasHealthy()).isTrue();
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
         await().until(() -> dialer.seen().size() >= 4);
         assertThat(dialer.seen()).noneMatch(StreamingEngineTest::mayChange);
     }
@@ -101,10 +101,10 @@ class StreamingEngineTest {
         adopt(decider);
 
         // Then
-        Topology topology = decider.book.topology().orElseThrow();
+        Topology topology = decider.journalStore.topology().orElseThrow();
         assertThat(topology.epoch()).isEqualTo(Epoch.FIRST);
         assertThat(topology.primary()).isEqualTo("pg1");
-        assertThat(decider.book.openJournal()).isEmpty();
+        assertThat(decider.journalStore.openJournal()).isEmpty();
     }
 
     @Test
@@ -120,9 +120,9 @@ class StreamingEngineTest {
         adopt(decider);
 
         // Then
-        assertThat(decider.book.topology()).isEmpty();
-        assertThat(refusal(decider.book).veto()).isEqualTo(Veto.NOT_ADOPTABLE.label());
-        assertThat(refusal(decider.book).nodes()).containsOnlyKeys("pg3");
+        assertThat(decider.journalStore.topology()).isEmpty();
+        assertThat(refusal(decider.journalStore).veto()).isEqualTo(Veto.NOT_ADOPTABLE.label());
+        assertThat(refusal(decider.journalStore).nodes()).containsOnlyKeys("pg3");
         assertThat(pg1.altered).isEmpty();
         assertThat(pg2.altered).isEmpty();
     }
@@ -154,10 +154,10 @@ class StreamingEngineTest {
         engine.runRound(topology, null);
 
         // Then
-        assertThat(refusal(book).veto()).isEqualTo(Refusal.TOO_FEW_REACHABLE);
-        assertThat(refusal(book).nodes()).containsOnlyKeys("r3", "r4");
+        assertThat(refusal(journalStore).veto()).isEqualTo(Refusal.TOO_FEW_REACHABLE);
+        assertThat(refusal(journalStore).nodes()).containsOnlyKeys("r3", "r4");
         assertUntouched();
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
     }
 
     @Test
@@ -181,15 +181,17 @@ class StreamingEngineTest {
         // Given
         waitingFor(1);
         primaryDies();
-        book.requests().storeResult(SwitchoverRequest.request("1", "ann", "r3", null, false, now));
+        journalStore
+                .requests()
+                .storeResult(SwitchoverRequest.request("1", "ann", "r3", null, false, now));
 
         // When
-        engine.runRound(book.topology().orElseThrow(), begun());
+        engine.runRound(journalStore.topology().orElseThrow(), begun());
 
         // Then
         assertSealed(2, "r2");
         assertThat(epochs()).containsExactly(Epoch.FIRST, TWO);
-        assertThat(book.requests().switchover())
+        assertThat(journalStore.requests().switchover())
                 .map(SwitchoverRequest::state)
                 .contains(SwitchoverRequest.State.REFUSED);
     }
@@ -202,10 +204,10 @@ class StreamingEngineTest {
         primaryDies("r4");
 
         // When
-        engine.runRound(book.topology().orElseThrow(), begun());
+        engine.runRound(journalStore.topology().orElseThrow(), begun());
 
         // Then
-        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(journalStore.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
         assertThat(epochs()).containsExactly(Epoch.FIRST, TWO);
         assertThat(dialer.seen()).noneMatch(s -> s.sql().contains("primary_conninfo = 'host"));
     }
@@ -217,11 +219,11 @@ class StreamingEngineTest {
         primaryDies("r2");
 
         // When
-        engine.runRound(book.topology().orElseThrow(), r2Chosen());
+        engine.runRound(journalStore.topology().orElseThrow(), r2Chosen());
 
         // Then
         assertSealed(3, "r3");
-        assertThat(book.epochs())
+        assertThat(journalStore.epochs())
                 .extracting(EpochRecord::outcome)
                 .containsExactly(
                         EpochRecord.Outcome.SEALED,
@@ -236,12 +238,14 @@ class StreamingEngineTest {
         primaryDies("r2", "r4");
 
         // When
-        engine.runRound(book.topology().orElseThrow(), r2Chosen());
+        engine.runRound(journalStore.topology().orElseThrow(), r2Chosen());
 
         // Then
-        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.PROMOTING);
+        assertThat(journalStore.openJournal())
+                .map(Journal::phase)
+                .contains(RecoveryPhase.PROMOTING);
         assertThat(epochs()).containsExactly(Epoch.FIRST, TWO);
-        assertThat(refusal(book).veto()).isEqualTo(Veto.CANDIDATE_LOST.label());
+        assertThat(refusal(journalStore).veto()).isEqualTo(Veto.CANDIDATE_LOST.label());
         assertThat(dialer.seen()).noneMatch(Statement::changes);
     }
 
@@ -255,18 +259,18 @@ class StreamingEngineTest {
         Topology topology = waitingFor(1);
         primaryDies();
         promisedElsewhere("r3");
-        book.requests().storeResult(order());
+        journalStore.requests().storeResult(order());
 
         // When
         engine.runRound(topology, null);
 
         // Then
-        assertThat(refusal(book).veto()).isEqualTo(Refusal.ETCD_BEHIND);
-        assertThat(book.requests().failover())
+        assertThat(refusal(journalStore).veto()).isEqualTo(Refusal.ETCD_BEHIND);
+        assertThat(journalStore.requests().failover())
                 .map(ForcedFailoverRequest::state)
                 .contains(ForcedFailoverRequest.State.REFUSED);
         assertUntouched();
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
     }
 
     @Test
@@ -277,12 +281,12 @@ class StreamingEngineTest {
         promisedElsewhere("r3");
 
         // When
-        engine.runRound(book.topology().orElseThrow(), begun());
+        engine.runRound(journalStore.topology().orElseThrow(), begun());
 
         // Then
-        assertThat(refusal(book).veto()).isEqualTo(Refusal.ETCD_BEHIND);
+        assertThat(refusal(journalStore).veto()).isEqualTo(Refusal.ETCD_BEHIND);
         assertUntouched();
-        assertThat(book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(journalStore.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
     }
 
     /** The hold is pgbaton's own. An operator's hold would block a forced failover too. */
@@ -292,18 +296,18 @@ class StreamingEngineTest {
         Topology topology = waitingFor(1);
         primaryDies();
         Hold hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "failed over", now, null);
-        book.requests().hold(hold);
+        journalStore.requests().hold(hold);
 
         // When
         engine.runRound(topology, null);
 
         // Then
-        assertThat(refusal(book).veto()).isEqualTo(Veto.ON_HOLD.label());
+        assertThat(refusal(journalStore).veto()).isEqualTo(Veto.ON_HOLD.label());
         assertUntouched();
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
 
         // When
-        book.requests().storeResult(order());
+        journalStore.requests().storeResult(order());
         engine.runRound(topology, null);
 
         // Then
@@ -312,13 +316,16 @@ class StreamingEngineTest {
 
     private static void adopt(FakeDecider decider) {
         StreamingEngine engine =
-                engine(new SeenCluster(), decider.context, decider.book, decider.store);
+                engine(new SeenCluster(), decider.context, decider.journalStore, decider.store);
         engine.adopt();
         engine.close();
     }
 
     private static StreamingEngine engine(
-            SeenCluster cluster, RecoveryContext context, JournalStore book, MemoryStore store) {
+            SeenCluster cluster,
+            RecoveryContext context,
+            JournalStore journalStore,
+            MemoryStore store) {
         FleetBudget fleet =
                 new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, () -> store.get(Key.fleet()));
         DeciderContext decider =
@@ -334,7 +341,8 @@ class StreamingEngineTest {
                         context.events(),
                         context.clock(),
                         host -> {});
-        return new StreamingEngine(decider, context, book, store.lease(Duration.ofHours(1)));
+        return new StreamingEngine(
+                decider, context, journalStore, store.lease(Duration.ofHours(1)));
     }
 
     private static RecoveryContext ofFour(RecoveryContext three) {
@@ -350,8 +358,8 @@ class StreamingEngineTest {
     /** Stores and returns a topology in which a commit on r1 waits for n standbys. */
     private Topology waitingFor(int n) {
         QuorumRule rule = new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(STANDBYS), n);
-        Topology topology = book.topology().orElseThrow().withRule(rule, "a test");
-        book.write(topology);
+        Topology topology = journalStore.topology().orElseThrow().withRule(rule, "a test");
+        journalStore.write(topology);
         return topology;
     }
 
@@ -374,13 +382,14 @@ class StreamingEngineTest {
     }
 
     private Journal begun() {
-        return Epochs.begin(book, "r1", "dead: a test", now);
+        return Epochs.begin(journalStore, "r1", "dead: a test", now);
     }
 
     private Journal r2Chosen() {
         QuorumRule rule = new QuorumRule(TWO, "r2", new TreeSet<>(List.of("r3", "r4")), 2);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
-        return book.write(begun().withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
+        return journalStore.write(
+                begun().withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
     }
 
     private ForcedFailoverRequest order() {
@@ -424,18 +433,18 @@ class StreamingEngineTest {
     }
 
     private List<Epoch> epochs() {
-        return book.epochs().stream().map(EpochRecord::epoch).toList();
+        return journalStore.epochs().stream().map(EpochRecord::epoch).toList();
     }
 
-    private static Refusal refusal(JournalStore book) {
-        return book.notices().refusal().orElseThrow();
+    private static Refusal refusal(JournalStore journalStore) {
+        return journalStore.notices().refusal().orElseThrow();
     }
 
     private void assertSealed(int epoch, String primary) {
-        Topology sealed = book.topology().orElseThrow();
+        Topology sealed = journalStore.topology().orElseThrow();
         assertThat(sealed.epoch()).isEqualTo(new Epoch(epoch));
         assertThat(sealed.primary()).isEqualTo(primary);
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
     }
 
     /** Asserts that no node was contacted at all. */

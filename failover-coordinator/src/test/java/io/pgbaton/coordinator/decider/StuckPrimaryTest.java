@@ -31,8 +31,8 @@ class StuckPrimaryTest {
     private final StuckPrimary stuck =
             new StuckPrimary(
                     decider.context,
-                    decider.book,
-                    new Refusals(decider.context, decider.book),
+                    decider.journalStore,
+                    new Refusals(decider.context, decider.journalStore),
                     decider::nanos);
 
     private static Judgement judgement(long lastedMillis) {
@@ -113,11 +113,11 @@ class StuckPrimaryTest {
         await().until(
                         () -> {
                             decider.pass(Duration.ofSeconds(4));
-                            return convicted(600_000) || !decider.told.isEmpty();
+                            return convicted(600_000) || !decider.reported.isEmpty();
                         });
 
         // Then
-        assertThat(decider.told)
+        assertThat(decider.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         RecoveryRefused.class,

@@ -53,7 +53,7 @@ class TermTest {
                     "failover: dead");
 
     private final MemoryStore store = new MemoryStore();
-    private final List<Event> told = new CopyOnWriteArrayList<>();
+    private final List<Event> reported = new CopyOnWriteArrayList<>();
     private final EvidenceFeed evidence = new EvidenceFeed();
     private volatile ClusterView view = view(1, null);
     private final Turns turns = new Turns(() -> 0);
@@ -74,8 +74,8 @@ class TermTest {
         Thread.ofVirtual().start(term);
 
         // Then
-        await().until(() -> !told.isEmpty());
-        assertThat(told.getFirst())
+        await().until(() -> !reported.isEmpty());
+        assertThat(reported.getFirst())
                 .isEqualTo(
                         new TopologyChanged(
                                 "orders",
@@ -100,9 +100,9 @@ class TermTest {
 
         // Then
         await().until(() -> turns.waiting().contains("orders"));
-        assertThat(told).isEmpty();
+        assertThat(reported).isEmpty();
         turns.release("carts");
-        await().until(() -> !told.isEmpty());
+        await().until(() -> !reported.isEmpty());
     }
 
     @Test
@@ -116,7 +116,7 @@ class TermTest {
         Thread.ofVirtual().start(term);
 
         // Then
-        await().until(() -> !told.isEmpty());
+        await().until(() -> !reported.isEmpty());
     }
 
     private void occupyTheTurns() {
@@ -179,7 +179,7 @@ class TermTest {
                     throw new NodeException(NodeException.Kind.REFUSED, null, address + " refused");
                 },
                 Timing.DEFAULT,
-                told::add,
+                reported::add,
                 Clock.systemUTC(),
                 host -> {});
     }

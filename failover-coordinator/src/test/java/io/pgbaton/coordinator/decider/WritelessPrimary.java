@@ -39,9 +39,9 @@ public final class WritelessPrimary {
         policy =
                 new PolicySwitchovers(
                         fixture.context,
-                        fixture.book,
+                        fixture.journalStore,
                         fleet(),
-                        new Refusals(fixture.context, fixture.book),
+                        new Refusals(fixture.context, fixture.journalStore),
                         nanos::get);
     }
 
@@ -69,11 +69,11 @@ public final class WritelessPrimary {
     }
 
     public Optional<SwitchoverRequest> asked() {
-        return fixture.book.requests().switchover();
+        return fixture.journalStore.requests().switchover();
     }
 
     public Refusal refusal() {
-        return fixture.book.notices().refusal().orElseThrow();
+        return fixture.journalStore.notices().refusal().orElseThrow();
     }
 
     public FleetBudget fleet() {

@@ -149,10 +149,10 @@ class AbandonedEpochsTest {
 
         // When
         boolean gone = unsealed.mayReadopt("pg1", List.of(UNTOUCHED), NODES, Set.of());
-        boolean stands = unsealed.mayReadopt("pg1", List.of(UNTOUCHED), NODES, Set.of("pg1"));
+        boolean persists = unsealed.mayReadopt("pg1", List.of(UNTOUCHED), NODES, Set.of("pg1"));
 
         // Then
-        assertThat(List.of(gone, stands)).containsExactly(false, true);
+        assertThat(List.of(gone, persists)).containsExactly(false, true);
     }
 
     /**

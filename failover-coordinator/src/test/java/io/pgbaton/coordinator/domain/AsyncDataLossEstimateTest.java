@@ -32,7 +32,7 @@ class AsyncDataLossEstimateTest {
     private final ClusterSpec spec = Fixtures.spec(3);
     private final QuorumRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
     private final Topology topology = Fixtures.topology(none);
-    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
+    private final AsyncDataLossEstimate dataLoss = new AsyncDataLossEstimate();
 
     @Test
     void shouldNotObjectIfCommitsWaitForAStandby() {
@@ -41,7 +41,7 @@ class AsyncDataLossEstimateTest {
 
         // When
         Optional<CandidateChoice.Outcome.Refused> veto =
-                exposure.veto(spec, rules, standbys(NEAR), new Verdict.Silent(), "pg1");
+                dataLoss.veto(spec, rules, standbys(NEAR), new Verdict.Silent(), "pg1");
 
         // Then
         assertThat(veto).isEmpty();
@@ -50,7 +50,7 @@ class AsyncDataLossEstimateTest {
     @Test
     void shouldNotObjectIfAStandbyIsWithinTheLagLimit() {
         // Given
-        exposure.recordPrimaryPosition(topology, primary(WRITTEN));
+        dataLoss.recordPrimaryPosition(topology, primary(WRITTEN));
 
         // When
         Optional<CandidateChoice.Outcome.Refused> veto = dead(standbys(NEAR));
@@ -62,7 +62,7 @@ class AsyncDataLossEstimateTest {
     @Test
     void shouldObjectIfNoStandbyIsWithinTheLagLimit() {
         // Given
-        exposure.recordPrimaryPosition(topology, primary(FAR));
+        dataLoss.recordPrimaryPosition(topology, primary(FAR));
 
         // When
         Optional<CandidateChoice.Outcome.Refused> veto = dead(standbys(NEAR));
@@ -80,8 +80,8 @@ class AsyncDataLossEstimateTest {
     @Test
     void shouldObjectIfThePrimaryWasNotSeenInThisEpoch() {
         // Given
-        exposure.recordPrimaryPosition(topology, primary(WRITTEN));
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(topology, primary(WRITTEN));
+        dataLoss.recordPrimaryPosition(
                 Fixtures.topology(Fixtures.rule(4, "pg1", 0, "pg2")), new Evidence(Map.of()));
 
         // When
@@ -97,11 +97,11 @@ class AsyncDataLossEstimateTest {
     @Test
     void shouldObjectIfThePrimaryIsOnlySilent() {
         // Given
-        exposure.recordPrimaryPosition(topology, primary(WRITTEN));
+        dataLoss.recordPrimaryPosition(topology, primary(WRITTEN));
 
         // When
         Optional<CandidateChoice.Outcome.Refused> veto =
-                exposure.veto(spec, List.of(none), standbys(NEAR), new Verdict.Silent(), "pg1");
+                dataLoss.veto(spec, List.of(none), standbys(NEAR), new Verdict.Silent(), "pg1");
 
         // Then
         assertThat(veto).isPresent();
@@ -114,7 +114,7 @@ class AsyncDataLossEstimateTest {
     void shouldObjectOnAccountOfOneRuleAmongSeveral() {
         // When
         Optional<CandidateChoice.Outcome.Refused> veto =
-                exposure.veto(
+                dataLoss.veto(
                         spec,
                         List.of(Fixtures.rule(3, "pg1", 1, "pg2"), none),
                         standbys(NEAR),
@@ -126,7 +126,7 @@ class AsyncDataLossEstimateTest {
     }
 
     private Optional<CandidateChoice.Outcome.Refused> dead(Evidence evidence) {
-        return exposure.veto(spec, List.of(none), evidence, new Verdict.Dead(), "pg1");
+        return dataLoss.veto(spec, List.of(none), evidence, new Verdict.Dead(), "pg1");
     }
 
     private static Evidence primary(String written) {
@@ -141,10 +141,10 @@ class AsyncDataLossEstimateTest {
     }
 
     private static Evidence seen(Map<String, NodeState> states) {
-        Map<String, Map<String, AgedObservation>> sightings = new HashMap<>();
+        Map<String, Map<String, AgedObservation>> observations = new HashMap<>();
         states.forEach(
                 (node, state) ->
-                        sightings.put(
+                        observations.put(
                                 node,
                                 Map.of(
                                         "a",
@@ -163,7 +163,7 @@ class AsyncDataLossEstimateTest {
                                                         null,
                                                         state),
                                                 Duration.ZERO))));
-        return new Evidence(sightings);
+        return new Evidence(observations);
     }
 
     private static NodeState state(

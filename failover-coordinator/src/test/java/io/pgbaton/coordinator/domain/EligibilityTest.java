@@ -79,8 +79,8 @@ class EligibilityTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void shouldReportWhyANodeIsIneligible(Eligibility eligibility, String told) {
-        assertThat(eligibility.objection()).hasValueSatisfying(o -> assertThat(o).startsWith(told));
+    void shouldReportWhyANodeIsIneligible(Eligibility eligibility, String reported) {
+        assertThat(eligibility.objection()).hasValueSatisfying(o -> assertThat(o).startsWith(reported));
     }
 
     @Test

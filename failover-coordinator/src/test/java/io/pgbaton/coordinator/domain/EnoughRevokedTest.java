@@ -25,23 +25,23 @@ class EnoughRevokedTest {
 
     @Test
     void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderTheCurrentOrPendingRule() {
-        for (QuorumRule inForce : rules(3, "pg1")) {
+        for (QuorumRule current : rules(3, "pg1")) {
             for (QuorumRule pending : rules(3, "pg1")) {
                 // Given
-                Topology topology = Fixtures.topology(inForce).withPending(pending);
+                Topology topology = Fixtures.topology(current).withPending(pending);
 
                 // When
                 List<QuorumRule> counted = Quorum.rules(topology, List.of());
 
                 // Then
-                assertNothingCanBeMissed(counted, inForce, pending);
+                assertNothingCanBeMissed(counted, current, pending);
             }
         }
     }
 
     @Test
     void I3_shouldOverlapEverySetThatMayHaveAcknowledgedUnderAnUnsealedRule() {
-        for (QuorumRule inForce : rules(3, "pg1")) {
+        for (QuorumRule current : rules(3, "pg1")) {
             for (QuorumRule unsealed : rules(4, "pg2")) {
                 // Given
                 EpochRecord abandoned =
@@ -54,10 +54,10 @@ class EnoughRevokedTest {
 
                 // When
                 List<QuorumRule> counted =
-                        Quorum.rules(Fixtures.topology(inForce), List.of(abandoned));
+                        Quorum.rules(Fixtures.topology(current), List.of(abandoned));
 
                 // Then
-                assertNothingCanBeMissed(counted, inForce, unsealed);
+                assertNothingCanBeMissed(counted, current, unsealed);
             }
         }
     }

@@ -100,7 +100,7 @@ class EvidenceClockTest {
         clocks.arrives("a", "pg1", -7000, 3000);
 
         // When
-        clocks.book.exchanged("a", WALL.plusMillis(-6900), nanos(3100), nanos(3105));
+        clocks.observations.exchanged("a", WALL.plusMillis(-6900), nanos(3100), nanos(3105));
 
         // Then
         clocks.arrives("a", "pg1", -6750, 3250);

@@ -29,14 +29,14 @@ class EvidenceExchangeTest {
     @Test
     void shouldAssumeTheMaximumPossibleAgeForAResponse() {
         // When
-        clocks.book.exchanged("a", WALL.plusMillis(4700), nanos(5000), nanos(5040));
+        clocks.observations.exchanged("a", WALL.plusMillis(4700), nanos(5000), nanos(5040));
         clocks.arrives("a", "pg1", 4500, 5040);
 
         // Then
         assertThat(clocks.age("a", "pg1", 5040)).isEqualTo(Duration.ofMillis(240));
         assertThat(clocks.fresh("a", "pg1", 5040)).isTrue();
-        assertThat(clocks.book.exchanged("a")).isTrue();
-        assertThat(clocks.book.exchanged("b")).isFalse();
+        assertThat(clocks.observations.exchanged("a")).isTrue();
+        assertThat(clocks.observations.exchanged("b")).isFalse();
     }
 
     /** The clock offset was first estimated from a feed that was delayed from the start. */
@@ -48,7 +48,7 @@ class EvidenceExchangeTest {
         }
 
         // When
-        clocks.book.exchanged("a", WALL.plusMillis(3100), nanos(3100), nanos(3110));
+        clocks.observations.exchanged("a", WALL.plusMillis(3100), nanos(3100), nanos(3110));
 
         // Then
         clocks.arrives("a", "pg1", 3250 - 90_000, 3250);

@@ -20,12 +20,12 @@ class EvidenceSightingTest {
         clocks.arrives("a", "pg1", 2000, 2000);
 
         // When, Then
-        assertThat(clocks.book.at(nanos(2300)).of("pg1"))
+        assertThat(clocks.observations.at(nanos(2300)).of("pg1"))
                 .hasEntrySatisfying(
                         "a",
-                        sighting -> {
-                            assertThat(sighting.age()).isEqualTo(Duration.ofMillis(300));
-                            assertThat(sighting.seen().at())
+                        observation -> {
+                            assertThat(observation.age()).isEqualTo(Duration.ofMillis(300));
+                            assertThat(observation.seen().at())
                                     .isEqualTo(TwoClocks.WALL.plusMillis(2000));
                         });
     }
@@ -36,8 +36,8 @@ class EvidenceSightingTest {
         clocks.settled("a");
 
         // When, Then
-        assertThat(clocks.book.at(nanos(2000)).of("pg2")).isEmpty();
-        assertThat(clocks.book.at(nanos(2000)).of("pg1")).containsOnlyKeys("a");
+        assertThat(clocks.observations.at(nanos(2000)).of("pg2")).isEmpty();
+        assertThat(clocks.observations.at(nanos(2000)).of("pg1")).containsOnlyKeys("a");
     }
 
     /** An older version of the monitor does not report how long it has missed the node. */

@@ -23,7 +23,7 @@ class ExposureAloneTest {
 
     private final ClusterSpec spec = Fixtures.spec(3);
     private final QuorumRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
-    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
+    private final AsyncDataLossEstimate dataLoss = new AsyncDataLossEstimate();
     private final EvidenceBuilder seen =
             new EvidenceBuilder().refused("pg1", 2, 100, "a", "b").cutOff("pg2", "pg3");
 
@@ -85,9 +85,9 @@ class ExposureAloneTest {
     }
 
     private Optional<CandidateChoice.Outcome.Refused> veto() {
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 Fixtures.topology(none),
                 new EvidenceBuilder().state("pg1", NodeStates.primary("0/10"), "c").evidence());
-        return exposure.veto(spec, List.of(none), seen.evidence(), new Verdict.Dead(), "pg1");
+        return dataLoss.veto(spec, List.of(none), seen.evidence(), new Verdict.Dead(), "pg1");
     }
 }

@@ -23,14 +23,14 @@ class ExposureBoundsTest {
     private final ClusterSpec spec = Fixtures.spec(3);
     private final QuorumRule none = Fixtures.rule(3, "pg1", 0, "pg2", "pg3");
     private final Topology topology = Fixtures.topology(none);
-    private final AsyncDataLossEstimate exposure = new AsyncDataLossEstimate();
+    private final AsyncDataLossEstimate dataLoss = new AsyncDataLossEstimate();
 
     /** {@code failover.maxLagBytes} is 1 MiB in the fixtures' cluster file. */
     @ParameterizedTest
     @CsvSource({"0/3100000, true", "0/3100001, false"})
     void shouldAllowExactlyTheLagThatTheClusterFileAllows(String written, boolean allowed) {
         // Given
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder().state("pg1", NodeStates.primary(written), "a").evidence());
 
@@ -48,10 +48,10 @@ class ExposureBoundsTest {
     @Test
     void shouldRememberWhatWasSeenLastInTheEpoch() {
         // Given
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder().state("pg1", NodeStates.primary("0/10"), "a").evidence());
-        exposure.recordPrimaryPosition(topology, new EvidenceBuilder().evidence());
+        dataLoss.recordPrimaryPosition(topology, new EvidenceBuilder().evidence());
 
         // When, Then
         assertThat(
@@ -65,7 +65,7 @@ class ExposureBoundsTest {
     void shouldIgnoreThePositionOfAPrimaryThatRunsAsAStandby() {
         // Given
         NodeState standby = state(true, "0/10", null, null);
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 topology, new EvidenceBuilder().state("pg1", standby, "a").evidence());
 
         // When, Then
@@ -79,7 +79,7 @@ class ExposureBoundsTest {
     @Test
     void shouldCountWhatAStandbyHasReplayedFromAnArchive() {
         // Given
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder()
                         .state("pg1", NodeStates.primary("0/3200000"), "a")
@@ -95,7 +95,7 @@ class ExposureBoundsTest {
     @Test
     void shouldCountNeitherThePrimaryNorOtherNonStandbys() {
         // Given
-        exposure.recordPrimaryPosition(
+        dataLoss.recordPrimaryPosition(
                 topology,
                 new EvidenceBuilder()
                         .state("pg1", NodeStates.primary("0/3200000"), "a")
@@ -109,7 +109,7 @@ class ExposureBoundsTest {
     }
 
     private boolean allows(EvidenceBuilder seen) {
-        return exposure.veto(spec, List.of(none), seen.evidence(), new Verdict.Dead(), "pg1")
+        return dataLoss.veto(spec, List.of(none), seen.evidence(), new Verdict.Dead(), "pg1")
                 .isEmpty();
     }
 

@@ -96,7 +96,7 @@ class FailoverDelayTest {
                                 assertThat(text)
                                         .startsWith(
                                                 "pg3 must first replay 60 MB of WAL, which takes about 30 s"));
-        assertThat(forReplay(new Verdict.Silent(), SLOW, FailoverDelay.LONGEST_STALL)).isEmpty();
+        assertThat(forReplay(new Verdict.Silent(), SLOW, FailoverDelay.MAX_STALL)).isEmpty();
         assertThat(forReplay(new Verdict.Dead(), SLOW, Duration.ZERO)).isEmpty();
     }
 

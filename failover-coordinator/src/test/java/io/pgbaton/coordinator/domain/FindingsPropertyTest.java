@@ -86,23 +86,23 @@ class FindingsPropertyTest {
         }
 
         Evidence evidence() {
-            String[] telling = monitors.toArray(String[]::new);
-            EvidenceBuilder seen = new EvidenceBuilder().answered("pg1", telling);
+            String[] reporting = monitors.toArray(String[]::new);
+            EvidenceBuilder seen = new EvidenceBuilder().answered("pg1", reporting);
             seen.heartbeats(
                     "pg1",
                     commits() ? HeartbeatOutcome.COMMITTED : HeartbeatOutcome.UNANSWERED,
                     9000,
-                    telling);
+                    reporting);
             for (int i = 0; i < standbys.size(); i++) {
                 String node = name(i);
                 switch (standbys.get(i)) {
                     case STREAMS ->
-                            seen.state(node, EvidenceBuilder.standby("streaming", 10L), telling);
-                    case CUT_OFF -> seen.state(node, EvidenceBuilder.standby(null, null), telling);
-                    case REFUSES -> seen.outcome(node, ProbeOutcome.REFUSED, 9, 9000, telling);
-                    case SILENT -> seen.outcome(node, ProbeOutcome.SILENT, 9, 9000, telling);
-                    case RESTARTS -> seen.outcome(node, ProbeOutcome.RESTARTING, 9, 9000, telling);
-                    case REJECTS -> seen.outcome(node, ProbeOutcome.REJECTED, 9, 9000, telling);
+                            seen.state(node, EvidenceBuilder.standby("streaming", 10L), reporting);
+                    case CUT_OFF -> seen.state(node, EvidenceBuilder.standby(null, null), reporting);
+                    case REFUSES -> seen.outcome(node, ProbeOutcome.REFUSED, 9, 9000, reporting);
+                    case SILENT -> seen.outcome(node, ProbeOutcome.SILENT, 9, 9000, reporting);
+                    case RESTARTS -> seen.outcome(node, ProbeOutcome.RESTARTING, 9, 9000, reporting);
+                    case REJECTS -> seen.outcome(node, ProbeOutcome.REJECTED, 9, 9000, reporting);
                 }
             }
             return seen.evidence();
@@ -168,10 +168,10 @@ class FindingsPropertyTest {
     @Property
     void shouldFindEveryWriteThatWaits(@ForAll("situations") Situation situation) {
         // When
-        boolean told = subjects(situation, Kind.NO_WRITES).contains("orders");
+        boolean reported = subjects(situation, Kind.NO_WRITES).contains("orders");
 
         // Then
-        assertThat(told).isEqualTo(!situation.commits());
+        assertThat(reported).isEqualTo(!situation.commits());
     }
 
     @Property
@@ -183,10 +183,10 @@ class FindingsPropertyTest {
                         .collect(Collectors.toSet());
 
         // When
-        Set<String> told = subjects(situation, Kind.STANDBY_MISSING);
+        Set<String> reported = subjects(situation, Kind.STANDBY_MISSING);
 
         // Then
-        assertThat(told).isEqualTo(missing);
+        assertThat(reported).isEqualTo(missing);
     }
 
     @Property

@@ -146,7 +146,7 @@ class FindingsTest {
     void shouldReportThatNoFailoverCanStartIfTooFewMonitorsAreLeft() {
         // Given
         seen.answered("pg1", "a").heartbeats("pg1", HeartbeatOutcome.COMMITTED, 9000, "a");
-        ComponentStatus parts =
+        ComponentStatus components =
                 new ComponentStatus(
                         Map.of("b", "10.0.0.8:8081"),
                         Set.of(),
@@ -165,7 +165,7 @@ class FindingsTest {
 
         // When
         List<Finding> found =
-                findings(parts, Set.of("pg2", "pg3")).stream()
+                findings(components, Set.of("pg2", "pg3")).stream()
                         .filter(finding -> finding.kind() == Kind.MONITOR_MISSING)
                         .toList();
 
@@ -217,7 +217,7 @@ class FindingsTest {
                         ComponentStatus.Addresses.NONE);
 
         // When
-        FailureForecast outlook =
+        FailureForecast forecast =
                 new Forecast(
                                 Fixtures.spec(3),
                                 Fixtures.topology(3, 1),
@@ -227,30 +227,30 @@ class FindingsTest {
                         .outlook(evidence -> new Forecast.Succession.Of(List.of("pg2")));
 
         // Then
-        assertThat(outlook.losses())
+        assertThat(forecast.losses())
                 .filteredOn(loss -> loss.part().contains("etcd"))
                 .singleElement()
                 .extracting(FailureForecast.Loss::then)
                 .isEqualTo("automatic failover is no longer possible");
     }
 
-    private Finding only(Kind kind, ComponentStatus parts, String... following) {
+    private Finding only(Kind kind, ComponentStatus components, String... following) {
         List<Finding> found =
-                findings(parts, Set.of(following)).stream()
+                findings(components, Set.of(following)).stream()
                         .filter(finding -> finding.kind() == kind)
                         .toList();
         assertThat(found).hasSize(1);
         return found.getFirst();
     }
 
-    private List<Finding> findings(ComponentStatus parts, Set<String> following) {
+    private List<Finding> findings(ComponentStatus components, Set<String> following) {
         Evidence evidence = seen.evidence();
         return Findings.of(
                 Fixtures.spec(3),
                 Fixtures.topology(3, 1),
                 Judge.judge(Fixtures.spec(3), Fixtures.topology(3, 1), evidence),
                 evidence,
-                parts,
+                components,
                 following,
                 Set.of());
     }

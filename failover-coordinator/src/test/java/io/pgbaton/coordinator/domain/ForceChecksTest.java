@@ -37,7 +37,7 @@ class ForceChecksTest {
                     .state("pg3", NodeStates.disconnectedStandby("0/3000000"), "a");
     private @Nullable Hold hold;
     private @Nullable Journal open;
-    private ForcedFailoverRequest order =
+    private ForcedFailoverRequest request =
             ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, false, Fixtures.NOW);
 
     /**
@@ -67,7 +67,7 @@ class ForceChecksTest {
     void shouldReportWhoAcceptedTheMissingVoters() {
         // Given
         seen.silent("pg3", 5000, "a");
-        order = order.confirm("2", List.of("pg3"), Fixtures.NOW);
+        request = request.confirm("2", List.of("pg3"), Fixtures.NOW);
 
         // When, Then
         assertThat(report().failedChecks()).isEmpty();
@@ -83,12 +83,12 @@ class ForceChecksTest {
     void shouldReportWhoDeclaredASilentPrimaryDown() {
         // Given
         seen.silent("pg1", 9000, "a", "b", "c").silent("pg3", 5000, "a");
-        order = ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, true, Fixtures.NOW);
+        request = ForcedFailoverRequest.dryRun("1", "ann", "it burns", null, true, Fixtures.NOW);
 
         // When, Then
         assertThat(detail("down pg1"))
                 .isEqualTo("does not respond, and is powered off or isolated according to ann");
-        assertThat(preflight().downChecks(order))
+        assertThat(preflight().downChecks(request))
                 .isSubsetOf(report().checks())
                 .extracting(Check::name)
                 .containsExactly("down pg1");
@@ -145,7 +145,7 @@ class ForceChecksTest {
 
         // When, Then
         assertThat(report().missing()).isEmpty();
-        assertThat(preflight().downChecks(order))
+        assertThat(preflight().downChecks(request))
                 .isSubsetOf(report().checks())
                 .extracting(Check::name, Check::passed)
                 .containsExactly(tuple("down pg4", false));
@@ -167,7 +167,7 @@ class ForceChecksTest {
     void shouldReportWhyTheRequestedNodeIsIneligible() {
         // Given
         seen.state("pg3", NodeStates.disconnectedStandby("0/3000001"), "a");
-        order = ForcedFailoverRequest.dryRun("1", "ann", "it burns", "pg2", false, Fixtures.NOW);
+        request = ForcedFailoverRequest.dryRun("1", "ann", "it burns", "pg2", false, Fixtures.NOW);
 
         // When, Then
         assertThat(detail("candidate")).isEqualTo("pg2 is behind pg3: 0/3000000 < 0/3000001");
@@ -202,7 +202,7 @@ class ForceChecksTest {
     }
 
     private FailoverReport report() {
-        return preflight().report(order);
+        return preflight().report(request);
     }
 
     private ForcePreflight preflight() {

@@ -228,7 +228,7 @@ class ForcePreflightTest {
 
     private FailoverReport report(@Nullable String to) {
         Evidence evidence = seen.evidence();
-        ForcedFailoverRequest order =
+        ForcedFailoverRequest request =
                 ForcedFailoverRequest.dryRun("1", "ann", "it burns", to, fenced, Fixtures.NOW)
                         .confirm("2", accepted, Fixtures.NOW);
         return new ForcePreflight(
@@ -240,7 +240,7 @@ class ForcePreflightTest {
                         hold,
                         open,
                         last)
-                .report(order);
+                .report(request);
     }
 
     private Journal chosen(String node) {

@@ -50,7 +50,7 @@ class ForecastReadinessTest {
                                         "pg2", "pg3", LoginAttempt.Result.UNTESTED, "no dblink")));
 
         // Then
-        assertThat(Forecast.adjustForReadiness(EITHER, Readiness.GOOD, logins))
+        assertThat(Forecast.adjustForReadiness(EITHER, Readiness.NO_PROBLEMS, logins))
                 .isEqualTo(new Succession.Untested(List.of("pg2", "pg3"), "no dblink"));
     }
 }

@@ -85,14 +85,14 @@ class HeldStandbyWalTest {
     @Test
     void shouldAcceptAPromotionFromBeforeTheAdoption() {
         // Given
-        WalHistory line =
+        WalHistory history =
                 new WalHistory(List.of(marker(1, "pg1", "0/700")), history(2), Lsn.parse("0/800"));
         HeldStandbyWal log =
                 new HeldStandbyWal(
                         new WalPosition(Marker.NONE, history(2), Lsn.parse("0/600")), null, 0);
 
         // Then
-        assertThat(log.replayedOn(line, false)).isEqualTo(HeldStandbyWal.Replayed.ON_LINE);
+        assertThat(log.replayedOn(history, false)).isEqualTo(HeldStandbyWal.Replayed.ON_LINE);
     }
 
     private static TimelineHistory history(int timeline) {

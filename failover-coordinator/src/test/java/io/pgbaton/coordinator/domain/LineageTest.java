@@ -36,14 +36,14 @@ class LineageTest {
     @CsvSource({"1000, true", "1001, false", "1050, false"})
     void shouldContainAStandbyOnTheOldTimelineOnlyUpToTheFork(long end, boolean holds) {
         // Given
-        WalPosition log = new WalPosition(FIRST, ONE, new Lsn(end));
+        WalPosition position = new WalPosition(FIRST, ONE, new Lsn(end));
 
         // When
-        boolean held = lineage.contains(log);
+        boolean held = lineage.contains(position);
 
         // Then
         assertThat(held).isEqualTo(holds);
-        assertThat(lineage.covers(log)).isTrue();
+        assertThat(lineage.covers(position)).isTrue();
     }
 
     @ParameterizedTest
@@ -51,14 +51,14 @@ class LineageTest {
     void shouldContainAFollowerUpToWhatTheCandidateHasFlushed(
             long end, boolean holds, boolean covers) {
         // Given
-        WalPosition log = new WalPosition(SECOND, TWO, new Lsn(end));
+        WalPosition position = new WalPosition(SECOND, TWO, new Lsn(end));
 
         // When
-        boolean held = lineage.contains(log);
+        boolean held = lineage.contains(position);
 
         // Then
         assertThat(held).isEqualTo(holds);
-        assertThat(lineage.covers(log)).isEqualTo(covers);
+        assertThat(lineage.covers(position)).isEqualTo(covers);
     }
 
     /**
@@ -68,14 +68,14 @@ class LineageTest {
     @Test
     void shouldNotContainATimelineSwitchWithoutAMarker() {
         // Given
-        WalPosition log = new WalPosition(FIRST, TWO, new Lsn(1080));
+        WalPosition position = new WalPosition(FIRST, TWO, new Lsn(1080));
 
         // When
-        boolean held = lineage.contains(log);
+        boolean held = lineage.contains(position);
 
         // Then
         assertThat(held).isFalse();
-        assertThat(lineage.covers(log)).isTrue();
+        assertThat(lineage.covers(position)).isTrue();
     }
 
     /**
@@ -85,13 +85,13 @@ class LineageTest {
     @Test
     void shouldNotJudgeAFollowersWalByTheForkAlone() {
         // Given
-        WalPosition log = new WalPosition(SECOND, TWO, new Lsn(1500));
+        WalPosition position = new WalPosition(SECOND, TWO, new Lsn(1500));
 
         // When
         Lineage fork = Lineage.of(SHARED);
 
         // Then
-        assertThat(fork.contains(log)).isFalse();
-        assertThat(fork.covers(log)).isFalse();
+        assertThat(fork.contains(position)).isFalse();
+        assertThat(fork.covers(position)).isFalse();
     }
 }

@@ -51,7 +51,7 @@ class PreflightBoundsTest {
     @Test
     void shouldRefuseIfClientsWouldWaitForTheReplayOfARequiredVoter() {
         // Given
-        standby("pg3", "streaming", RECEIVED - Lag.MOST - 1, 170011);
+        standby("pg3", "streaming", RECEIVED - Lag.MAX_BYTES - 1, 170011);
 
         // When, Then
         assertThat(report("pg2").checks())
@@ -66,8 +66,8 @@ class PreflightBoundsTest {
     @Test
     void shouldAcceptACandidateJustWithinTheLagLimit() {
         // Given
-        primary(170011, NodeStates.sender("pg2", Lag.MOST));
-        standby("pg2", "streaming", RECEIVED - Lag.MOST, 170011);
+        primary(170011, NodeStates.sender("pg2", Lag.MAX_BYTES));
+        standby("pg2", "streaming", RECEIVED - Lag.MAX_BYTES, 170011);
 
         // When, Then
         assertThat(objection("pg2")).isEqualTo("none");
@@ -226,7 +226,7 @@ class PreflightBoundsTest {
                 Judgements.of(verdict, "answers"),
                 null,
                 pools,
-                Readiness.GOOD,
+                Readiness.NO_PROBLEMS,
                 null);
     }
 

@@ -31,7 +31,7 @@ class PreflightTest {
     private ClusterSpec spec = Fixtures.spec(3);
     private Topology topology = Fixtures.topology(3, 1);
     private @Nullable Hold hold;
-    private Readiness readiness = Readiness.GOOD;
+    private Readiness readiness = Readiness.NO_PROBLEMS;
     private final Map<String, NodeState> standbys = new HashMap<>();
     private final List<NodeState.Sender> senders = new ArrayList<>();
     private final Map<String, PoolReachability> pools = new HashMap<>();
@@ -87,7 +87,7 @@ class PreflightTest {
     void shouldRefuseANodeThatLags() {
         // Given
         senders.clear();
-        streams("pg2", Lag.MOST + 1, 0);
+        streams("pg2", Lag.MAX_BYTES + 1, 0);
 
         // When, Then
         assertThat(objection("candidate", "pg2")).contains("bytes behind");
@@ -96,7 +96,7 @@ class PreflightTest {
     @Test
     void shouldRefuseANodeThatHasMuchToReplay() {
         // Given
-        streams("pg2", 0, Lag.MOST + 1);
+        streams("pg2", 0, Lag.MAX_BYTES + 1);
 
         // When, Then
         assertThat(objection("candidate", "pg2")).contains("to replay");

@@ -118,7 +118,7 @@ class ReplayLagTest {
     @Test
     void shouldReportTheReplayPositionOnlyWhileAStandbyIsTooFarBehindForASwitchover() {
         // Given
-        seen.state("pg1", NodeStates.primary(new Lsn(Lag.MOST + 6).toString()), ALL)
+        seen.state("pg1", NodeStates.primary(new Lsn(Lag.MAX_BYTES + 6).toString()), ALL)
                 .state("pg2", NodeStates.following("pg2", "0/6"), ALL)
                 .state("pg3", NodeStates.following("pg3", "0/5"), ALL);
 

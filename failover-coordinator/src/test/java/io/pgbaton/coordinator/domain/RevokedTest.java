@@ -29,7 +29,7 @@ class RevokedTest {
         TimelineHistory one = new TimelineHistory(1, List.of());
         TimelineHistory two =
                 new TimelineHistory(2, List.of(new TimelineHistory.Switch(1, new Lsn(2000))));
-        WalHistory line = new WalHistory(List.of(MARKER), two, new Lsn(2000));
+        WalHistory history = new WalHistory(List.of(MARKER), two, new Lsn(2000));
         Revoked standby =
                 new Revoked(
                         "pg3",
@@ -42,7 +42,7 @@ class RevokedTest {
                         List.of());
 
         // When
-        boolean held = line.containsPrefix(standby.comparablePosition());
+        boolean held = history.containsPrefix(standby.comparablePosition());
 
         // Then
         assertThat(held).isEqualTo(follows);

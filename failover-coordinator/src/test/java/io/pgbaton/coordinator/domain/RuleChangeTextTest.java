@@ -13,41 +13,41 @@ class RuleChangeTextTest {
     @Test
     void shouldReportAddedVoters() {
         // When
-        String told = RulePlan.describeChange(Fixtures.rule(3, "pg1", 1, "pg2"), both);
+        String reported = RulePlan.describeChange(Fixtures.rule(3, "pg1", 1, "pg2"), both);
 
         // Then
-        assertThat(told).isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
+        assertThat(reported).isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
     }
 
     @Test
     void shouldReportDroppedVoters() {
         // When
-        String told =
+        String reported =
                 RulePlan.describeChange(
                         Fixtures.rule(3, "pg1", 1, "pg2", "pg3", "pg4"),
                         Fixtures.rule(3, "pg1", 1, "pg2"));
 
         // Then
-        assertThat(told).isEqualTo("quorum rule changed to ANY 1 (\"pg2\"): dropped pg3, pg4");
+        assertThat(reported).isEqualTo("quorum rule changed to ANY 1 (\"pg2\"): dropped pg3, pg4");
     }
 
     @Test
     void shouldReportHowManyStandbysAreRequired() {
         // When
-        String told = RulePlan.describeChange(both, Fixtures.rule(3, "pg1", 2, "pg2", "pg3"));
+        String reported = RulePlan.describeChange(both, Fixtures.rule(3, "pg1", 2, "pg2", "pg3"));
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo("quorum rule changed to ANY 2 (\"pg2\", \"pg3\"): n from 1 to 2");
     }
 
     @Test
     void shouldReportThatCommitsWaitForNoStandby() {
         // When
-        String told = RulePlan.describeChange(both, Fixtures.rule(3, "pg1", 0, "pg2", "pg3"));
+        String reported = RulePlan.describeChange(both, Fixtures.rule(3, "pg1", 0, "pg2", "pg3"));
 
         // Then
-        assertThat(told).isEqualTo("quorum rule changed to n = 0 of [pg2, pg3]: n from 1 to 0");
+        assertThat(reported).isEqualTo("quorum rule changed to n = 0 of [pg2, pg3]: n from 1 to 0");
     }
 
     @Test

@@ -240,7 +240,7 @@ class SlownessTest {
 
     private List<Finding> findings(Set<String> overloaded, Set<String> following) {
         Evidence evidence = seen.evidence();
-        ComponentStatus parts =
+        ComponentStatus components =
                 new ComponentStatus(
                         Map.of(),
                         overloaded,
@@ -261,7 +261,7 @@ class SlownessTest {
                 TOPOLOGY,
                 Judge.judge(SPEC, TOPOLOGY, evidence),
                 evidence,
-                parts,
+                components,
                 following,
                 Set.of());
     }

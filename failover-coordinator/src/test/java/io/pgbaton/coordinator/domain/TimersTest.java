@@ -13,51 +13,51 @@ class TimersTest {
     /** A monotonic clock can have any origin, and can pass through zero. */
     private final AtomicLong nanos = new AtomicLong(-7);
 
-    private final Timers since = new Timers(nanos::get);
+    private final Timers timers = new Timers(nanos::get);
 
     @Test
     void shouldCountWhileAStateLasts() {
         // Given
-        Duration atFirst = since.track("verdict", "silent");
+        Duration atFirst = timers.track("verdict", "silent");
 
         // When
         pass(SECOND);
 
         // Then
         assertThat(atFirst).isZero();
-        assertThat(since.track("verdict", "silent")).isEqualTo(SECOND);
-        assertThat(since.timeInState("verdict", "silent")).isEqualTo(SECOND);
-        assertThat(since.timeInState("verdict", "dead")).isZero();
+        assertThat(timers.track("verdict", "silent")).isEqualTo(SECOND);
+        assertThat(timers.timeInState("verdict", "silent")).isEqualTo(SECOND);
+        assertThat(timers.timeInState("verdict", "dead")).isZero();
     }
 
     @Test
     void shouldRestartTheCountAfterEachChangeOrInterruption() {
         // Given
-        since.track("verdict", "silent");
+        timers.track("verdict", "silent");
         pass(SECOND);
 
         // Then
-        assertThat(since.track("verdict", "dead")).isZero();
-        assertThat(since.track("verdict", "silent")).isZero();
+        assertThat(timers.track("verdict", "dead")).isZero();
+        assertThat(timers.track("verdict", "silent")).isZero();
         pass(SECOND);
-        assertThat(since.track("verdict", null)).isZero();
-        assertThat(since.track("verdict", "silent")).isZero();
+        assertThat(timers.track("verdict", null)).isZero();
+        assertThat(timers.track("verdict", "silent")).isZero();
     }
 
     @Test
     void shouldBeDueOncePerPeriod() {
         // Given
-        boolean first = since.claimIfDue("look", SECOND);
-        boolean atOnce = since.claimIfDue("look", SECOND);
+        boolean first = timers.claimIfDue("look", SECOND);
+        boolean immediately = timers.claimIfDue("look", SECOND);
 
         // When
         pass(SECOND);
 
         // Then
         assertThat(first).isTrue();
-        assertThat(atOnce).isFalse();
-        assertThat(since.claimIfDue("look", SECOND)).isTrue();
-        assertThat(since.claimIfDue("look", SECOND)).isFalse();
+        assertThat(immediately).isFalse();
+        assertThat(timers.claimIfDue("look", SECOND)).isTrue();
+        assertThat(timers.claimIfDue("look", SECOND)).isFalse();
     }
 
     private void pass(Duration time) {

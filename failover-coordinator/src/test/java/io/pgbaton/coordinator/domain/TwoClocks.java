@@ -21,7 +21,7 @@ public final class TwoClocks {
     private static final long START = 1_000_000_000L;
     public static final Instant WALL = Instant.parse("2026-01-02T03:04:05Z");
 
-    public final LatestObservations book = new LatestObservations();
+    public final LatestObservations observations = new LatestObservations();
 
     /** Adds an observation every 250 ms for long enough that the vantage is trusted. */
     public void settled(String vantage) {
@@ -35,15 +35,15 @@ public final class TwoClocks {
      * millisecond {@code arrival} of the coordinator's.
      */
     public boolean arrives(String vantage, String node, long at, long arrival) {
-        return book.add(seen(vantage, node, at), nanos(arrival));
+        return observations.add(seen(vantage, node, at), nanos(arrival));
     }
 
     public boolean fresh(String vantage, String node, long now) {
-        return of(book.at(nanos(now)), vantage, node).fresh();
+        return of(observations.at(nanos(now)), vantage, node).fresh();
     }
 
     public Duration age(String vantage, String node, long now) {
-        return of(book.at(nanos(now)), vantage, node).age();
+        return of(observations.at(nanos(now)), vantage, node).age();
     }
 
     /**

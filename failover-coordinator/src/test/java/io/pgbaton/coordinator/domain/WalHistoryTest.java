@@ -30,16 +30,16 @@ class WalHistoryTest {
                             new TimelineHistory.Switch(1, new Lsn(1000)),
                             new TimelineHistory.Switch(2, new Lsn(2000))));
 
-    private final WalHistory line = new WalHistory(List.of(FIRST, SECOND), THREE, new Lsn(2000));
+    private final WalHistory history = new WalHistory(List.of(FIRST, SECOND), THREE, new Lsn(2000));
 
     @ParameterizedTest
     @CsvSource({"2000, true", "1500, true", "2001, false"})
     void shouldContainAStandbyThatFollowedUpToTheFork(long end, boolean holds) {
         // Given
-        WalPosition log = new WalPosition(SECOND, TWO, new Lsn(end));
+        WalPosition position = new WalPosition(SECOND, TWO, new Lsn(end));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isEqualTo(holds);
@@ -50,10 +50,10 @@ class WalHistoryTest {
     @CsvSource({"900, true", "1000, true", "1001, false"})
     void shouldContainAStandbyThatStoppedBeforeAnEarlierFork(long end, boolean holds) {
         // Given
-        WalPosition log = new WalPosition(FIRST, ONE, new Lsn(end));
+        WalPosition position = new WalPosition(FIRST, ONE, new Lsn(end));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isEqualTo(holds);
@@ -62,10 +62,10 @@ class WalHistoryTest {
     @Test
     void shouldContainAStandbyThatHasNoMarkerYet() {
         // Given
-        WalPosition log = new WalPosition(new Marker(Epoch.NONE, "", Lsn.ZERO), ONE, new Lsn(100));
+        WalPosition position = new WalPosition(new Marker(Epoch.NONE, "", Lsn.ZERO), ONE, new Lsn(100));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isTrue();
@@ -79,12 +79,12 @@ class WalHistoryTest {
     @CsvSource({"2, pg4, 1010", "2, pg2, 1011", "3, pg2, 1010"})
     void shouldNotContainTheSameTimelineUnderAnotherMarker(long epoch, String node, long markedAt) {
         // Given
-        WalPosition log =
+        WalPosition position =
                 new WalPosition(
                         new Marker(new Epoch(epoch), node, new Lsn(markedAt)), TWO, new Lsn(1500));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isFalse();
@@ -93,10 +93,10 @@ class WalHistoryTest {
     @Test
     void shouldNotContainAPromotionThatNoMarkerFollows() {
         // Given
-        WalPosition log = new WalPosition(FIRST, TWO, new Lsn(1005));
+        WalPosition position = new WalPosition(FIRST, TWO, new Lsn(1005));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isFalse();
@@ -110,10 +110,10 @@ class WalHistoryTest {
     @CsvSource({"1001", "1010", "1011"})
     void shouldNotContainWalThatEndsBeforeTheMarkerOfItsPromotion(long end) {
         // Given
-        WalPosition log = new WalPosition(FIRST, TWO, new Lsn(end));
+        WalPosition position = new WalPosition(FIRST, TWO, new Lsn(end));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isFalse();
@@ -149,10 +149,10 @@ class WalHistoryTest {
     @Test
     void shouldNotContainWalThatLacksARequiredMarker() {
         // Given
-        WalPosition log = new WalPosition(FIRST, TWO, new Lsn(1500));
+        WalPosition position = new WalPosition(FIRST, TWO, new Lsn(1500));
 
         // When
-        boolean held = line.containsPrefix(log);
+        boolean held = history.containsPrefix(position);
 
         // Then
         assertThat(held).isFalse();
@@ -168,6 +168,6 @@ class WalHistoryTest {
         markers.clear();
 
         // Then
-        assertThat(made).isEqualTo(line);
+        assertThat(made).isEqualTo(history);
     }
 }

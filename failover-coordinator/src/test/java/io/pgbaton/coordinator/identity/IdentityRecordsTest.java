@@ -67,17 +67,18 @@ class IdentityRecordsTest {
     @Test
     void shouldNotUndoAConcurrentOverride() {
         // Given
-        KnownServers basis = known();
+        KnownServers knownServers = known();
         store.put(
                 KEY,
-                basis.identities()
+                knownServers
+                        .identities()
                         .with(
                                 "pg1",
                                 new NodeIdentity(
                                         "10.9.9.9", 5432, null, "trusted", Instant.EPOCH)));
 
         // When
-        recordPrimary(basis);
+        recordPrimary(knownServers);
 
         // Then
         assertThat(known().effective().nodeOrThrow("pg1").host()).isEqualTo("10.9.9.9");
@@ -114,11 +115,11 @@ class IdentityRecordsTest {
         assertThat(known().server("pg1")).isEqualTo(SERVER);
     }
 
-    private void recordPrimary(KnownServers basis) {
+    private void recordPrimary(KnownServers knownServers) {
         ServerFacts facts = new ServerFacts(SERVER, "7", false, 1, true, Epoch.FIRST);
         records.record(
-                basis,
-                basis.declared().nodeOrThrow("pg1"),
+                knownServers,
+                knownServers.declared().nodeOrThrow("pg1"),
                 new IdentityResult.Identified(facts, IdentityResult.Proof.SAME_ADDRESS));
     }
 
@@ -127,7 +128,8 @@ class IdentityRecordsTest {
     }
 
     private KnownServers known() {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, "orders");
-        return Objects.requireNonNull(keys.servers(keys.declaredFile().read().orElseThrow()));
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, "orders");
+        return Objects.requireNonNull(
+                snapshot.servers(snapshot.declaredFile().read().orElseThrow()));
     }
 }

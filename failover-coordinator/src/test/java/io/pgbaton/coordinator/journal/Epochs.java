@@ -13,30 +13,34 @@ public final class Epochs {
 
     /** Starts the next epoch for a failover, with additional changes in the same transaction. */
     public static Journal begin(
-            JournalStore book,
+            JournalStore journalStore,
             String oldPrimary,
             String reason,
             Instant now,
             List<Change<?>> also) {
-        return book.succession()
+        return journalStore
+                .succession()
                 .begin(
-                        book.succession().plan(Journal.Kind.FAILOVER, oldPrimary, reason, now),
+                        journalStore
+                                .succession()
+                                .plan(Journal.Kind.FAILOVER, oldPrimary, reason, now),
                         also);
     }
 
     /** Starts the next epoch for a failover, and changes nothing else. */
-    public static Journal begin(JournalStore book, String oldPrimary, String reason, Instant now) {
-        return begin(book, oldPrimary, reason, now, List.of());
+    public static Journal begin(
+            JournalStore journalStore, String oldPrimary, String reason, Instant now) {
+        return begin(journalStore, oldPrimary, reason, now, List.of());
     }
 
     /** Starts the next epoch for a requested switchover. */
     public static Journal begin(
-            JournalStore book,
+            JournalStore journalStore,
             SwitchoverRequest request,
             SwitchoverReport report,
             String reason,
             Instant now) {
-        EpochSuccession succession = book.succession();
+        EpochSuccession succession = journalStore.succession();
         return succession.begin(
                 succession.plan(Journal.Kind.SWITCHOVER, report.from(), reason, now),
                 request,

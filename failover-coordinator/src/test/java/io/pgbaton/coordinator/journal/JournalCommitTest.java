@@ -31,14 +31,14 @@ class JournalCommitTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalStore book = fixture.book;
+    private final JournalStore journalStore = fixture.journalStore;
 
     @ParameterizedTest
     @EnumSource
     void shouldApplyAChangeOnceWhateverHappensToTheResponse(MemoryStore.Fault fault) {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
-        book.load();
+        journalStore.load();
         store.fail(fault);
 
         // When
@@ -47,8 +47,10 @@ class JournalCommitTest {
         // Then
         assertThat(store.applied()).isEqualTo(1);
         assertThat(store.value(Key.recovery(CLUSTER))).isEqualTo(journal);
-        assertThat(book.openJournal()).contains(journal);
-        assertThat(book.epochs()).extracting(EpochRecord::epoch).containsExactly(new Epoch(4));
+        assertThat(journalStore.openJournal()).contains(journal);
+        assertThat(journalStore.epochs())
+                .extracting(EpochRecord::epoch)
+                .containsExactly(new Epoch(4));
     }
 
     @ParameterizedTest
@@ -56,12 +58,12 @@ class JournalCommitTest {
     void shouldContinueAfterALostResponse(MemoryStore.Fault fault) {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
-        book.load();
+        journalStore.load();
         store.fail(fault);
         Journal chosen = fixture.begin().withCandidate(candidate(), Map.of());
 
         // When
-        book.write(chosen);
+        journalStore.write(chosen);
 
         // Then
         assertThat(store.applied()).isEqualTo(2);
@@ -71,7 +73,7 @@ class JournalCommitTest {
     @Test
     void shouldRetryTheReadBackWhileEtcdIsUnresponsive() {
         // Given
-        book.load();
+        journalStore.load();
         store.fail(MemoryStore.Fault.ANSWER_LOST);
         store.unreadable(2);
 
@@ -80,13 +82,13 @@ class JournalCommitTest {
 
         // Then
         assertThat(store.applied()).isEqualTo(1);
-        assertThat(book.openJournal()).contains(journal);
+        assertThat(journalStore.openJournal()).contains(journal);
     }
 
     @Test
     void shouldStopWhenTheLeaseEndsWhileEtcdIsUnresponsive() {
         // Given
-        book.load();
+        journalStore.load();
         store.fail(MemoryStore.Fault.LOST);
         store.unreadable(Integer.MAX_VALUE);
         fixture.checksLeft = 2;
@@ -99,7 +101,7 @@ class JournalCommitTest {
     @Test
     void shouldSendNothingWithoutALease() {
         // Given
-        book.load();
+        journalStore.load();
         fixture.checksLeft = 0;
 
         // When, Then
@@ -110,7 +112,7 @@ class JournalCommitTest {
     @Test
     void shouldEventuallyThrowIfNoWriteSucceeds() {
         // Given
-        book.load();
+        journalStore.load();
         store.fail(
                 Collections.nCopies(20, MemoryStore.Fault.LOST).toArray(MemoryStore.Fault[]::new));
 
@@ -122,7 +124,7 @@ class JournalCommitTest {
     @Test
     void shouldLoseTheLeadershipWhenTheFenceNoLongerHolds() {
         // Given
-        book.load();
+        journalStore.load();
         store.delete(Key.decider(CLUSTER));
         store.put(Key.decider(CLUSTER), new Member("c2", "c2:8082", NOW));
 
@@ -136,23 +138,23 @@ class JournalCommitTest {
     @Test
     void shouldLoseTheLeadershipWhenAnotherWroteTheJournal() {
         // Given
-        book.load();
+        journalStore.load();
         Journal mine = fixture.begin();
         store.put(Key.recovery(CLUSTER), mine.takenOverBy(fixture.token + 100));
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(() -> book.write(mine.withCandidate(candidate(), Map.of())));
-        assertThat(book.openJournal()).contains(mine.takenOverBy(fixture.token + 100));
+                .isThrownBy(() -> journalStore.write(mine.withCandidate(candidate(), Map.of())));
+        assertThat(journalStore.openJournal()).contains(mine.takenOverBy(fixture.token + 100));
     }
 
     @Test
     void shouldDeleteOnlyExistingKeys() {
         // Given
-        book.load();
+        journalStore.load();
 
         // When
-        book.notices().writeSuspicion(null, 0);
+        journalStore.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.applied()).isZero();
@@ -161,12 +163,14 @@ class JournalCommitTest {
     @Test
     void shouldDetectACompletedDeletionWhoseResponseWasLost() {
         // Given
-        book.load();
-        book.notices().writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
+        journalStore.load();
+        journalStore
+                .notices()
+                .writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
         store.fail(MemoryStore.Fault.ANSWER_LOST);
 
         // When
-        book.notices().writeSuspicion(null, 0);
+        journalStore.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.value(Key.suspicion(CLUSTER))).isNull();
@@ -176,13 +180,15 @@ class JournalCommitTest {
     @Test
     void shouldStillDeleteAfterAnUnansweredRead() {
         // Given
-        book.load();
-        book.notices().writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
+        journalStore.load();
+        journalStore
+                .notices()
+                .writeSuspicion(new Suspicion(Epoch.FIRST, "pg1", NOW, List.of("a")), 0);
         store.unreadable(1);
-        assertThatExceptionOfType(StoreUnavailable.class).isThrownBy(book::load);
+        assertThatExceptionOfType(StoreUnavailable.class).isThrownBy(journalStore::load);
 
         // When
-        book.notices().writeSuspicion(null, 0);
+        journalStore.notices().writeSuspicion(null, 0);
 
         // Then
         assertThat(store.value(Key.suspicion(CLUSTER))).isNull();

@@ -40,7 +40,7 @@ final class JournalFixture {
     /** The number of lease checks that still succeed. */
     int checksLeft = Integer.MAX_VALUE;
 
-    final JournalStore book =
+    final JournalStore journalStore =
             new JournalStore(
                     store, CLUSTER, new LeaderGuard(Key.decider(CLUSTER), token), this::checkLease);
 
@@ -51,7 +51,7 @@ final class JournalFixture {
     }
 
     Journal begin() {
-        return Epochs.begin(book, "pg1", "dead", NOW);
+        return Epochs.begin(journalStore, "pg1", "dead", NOW);
     }
 
     static Journal done(Journal begun) {

@@ -27,25 +27,25 @@ class JournalSealTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalStore book = fixture.book;
+    private final JournalStore journalStore = fixture.journalStore;
 
     @Test
     void shouldSealAtomically() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
         Hold hold = hold(Hold.Kind.AFTER_FAILOVER, NOW.plusSeconds(900));
         int before = store.applied();
 
         // When
-        book.seal(topology(4), done, EpochRecord.Outcome.SEALED, hold);
+        journalStore.seal(topology(4), done, EpochRecord.Outcome.SEALED, hold);
 
         // Then
         assertThat(store.applied()).isEqualTo(before + 1);
-        assertThat(book.topology()).contains(topology(4));
-        assertThat(book.openJournal()).isEmpty();
-        assertThat(book.requests().hold()).contains(hold);
+        assertThat(journalStore.topology()).contains(topology(4));
+        assertThat(journalStore.openJournal()).isEmpty();
+        assertThat(journalStore.requests().hold()).contains(hold);
         assertThat(store.value(Key.epoch(CLUSTER, new Epoch(4))))
                 .isEqualTo(record(4, EpochRecord.Outcome.SEALED, candidate().rule(), done));
     }
@@ -53,22 +53,23 @@ class JournalSealTest {
     @Test
     void shouldSealWithoutAHold() {
         // Given
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
 
         // When
-        book.seal(topology(1), done, EpochRecord.Outcome.READOPTED, null);
+        journalStore.seal(topology(1), done, EpochRecord.Outcome.READOPTED, null);
 
         // Then
-        assertThat(book.requests().hold()).isEmpty();
-        assertThat(book.epochs().getFirst().outcome()).isEqualTo(EpochRecord.Outcome.READOPTED);
+        assertThat(journalStore.requests().hold()).isEmpty();
+        assertThat(journalStore.epochs().getFirst().outcome())
+                .isEqualTo(EpochRecord.Outcome.READOPTED);
     }
 
     /** Operators also write the hold, so the seal must not rely on an earlier read of it. */
     @Test
     void shouldNotSealOverAHoldThatAnOperatorChangedMeanwhile() {
         // Given
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
         Hold theirs = hold(Hold.Kind.OPERATOR, NOW.plusSeconds(1));
         store.put(Key.hold(CLUSTER), theirs);
@@ -76,25 +77,28 @@ class JournalSealTest {
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(() -> book.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours));
-        assertThat(book.topology()).isEmpty();
-        assertThat(book.requests().hold()).contains(theirs);
+                .isThrownBy(
+                        () ->
+                                journalStore.seal(
+                                        topology(1), done, EpochRecord.Outcome.SEALED, ours));
+        assertThat(journalStore.topology()).isEmpty();
+        assertThat(journalStore.requests().hold()).contains(theirs);
     }
 
     @Test
     void shouldSealOnceItKnowsTheChangedHold() {
         // Given
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
         store.put(Key.hold(CLUSTER), hold(Hold.Kind.OPERATOR, NOW.plusSeconds(1)));
-        book.load();
+        journalStore.load();
         Hold ours = hold(Hold.Kind.AFTER_FAILOVER, NOW.plusSeconds(900));
 
         // When
-        book.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours);
+        journalStore.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours);
 
         // Then
-        assertThat(book.requests().hold()).contains(ours);
+        assertThat(journalStore.requests().hold()).contains(ours);
     }
 
     @Test
@@ -102,7 +106,7 @@ class JournalSealTest {
         // Given
         Hold theirs = hold(Hold.Kind.OPERATOR, null);
         store.put(Key.hold(CLUSTER), theirs);
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
 
         // When
@@ -110,7 +114,7 @@ class JournalSealTest {
 
         // Then
         assertThat(store.value(Key.hold(CLUSTER))).isEqualTo(theirs);
-        assertThat(book.topology()).contains(topology(1));
+        assertThat(journalStore.topology()).contains(topology(1));
     }
 
     @Test
@@ -118,7 +122,7 @@ class JournalSealTest {
         // Given
         Hold theirs = hold(Hold.Kind.OPERATOR, NOW.plusSeconds(901));
         store.put(Key.hold(CLUSTER), theirs);
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
 
         // When
@@ -132,12 +136,12 @@ class JournalSealTest {
     void shouldReplaceAShorterHoldWithAnIndefiniteOne() {
         // Given
         store.put(Key.hold(CLUSTER), hold(Hold.Kind.OPERATOR, NOW.plusSeconds(901)));
-        book.load();
+        journalStore.load();
         Journal done = done(fixture.begin());
         Hold ours = hold(Hold.Kind.AFTER_FAILOVER, null);
 
         // When
-        book.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours);
+        journalStore.seal(topology(1), done, EpochRecord.Outcome.SEALED, ours);
 
         // Then
         assertThat(store.value(Key.hold(CLUSTER))).isEqualTo(ours);
@@ -147,28 +151,32 @@ class JournalSealTest {
     void shouldDetectWhetherAnOperatorChangedTheHold() {
         // Given
         Hold hold = hold(Hold.Kind.OPERATOR, null);
-        boolean without = book.requests().isUpToDateWith(view(null, null));
+        boolean without = journalStore.requests().isUpToDateWith(view(null, null));
         long revision = store.put(Key.hold(CLUSTER), hold).revision();
         boolean unread =
-                book.requests()
+                journalStore
+                        .requests()
                         .isUpToDateWith(view(new Versioned<>(hold, revision, revision), null));
-        book.load();
+        journalStore.load();
 
         // When
         boolean read =
-                book.requests()
+                journalStore
+                        .requests()
                         .isUpToDateWith(view(new Versioned<>(hold, revision, revision), null));
 
         // Then
         assertThat(List.of(without, unread, read)).containsExactly(true, false, true);
-        assertThat(book.requests().isUpToDateWith(view(null, null))).isFalse();
+        assertThat(journalStore.requests().isUpToDateWith(view(null, null))).isFalse();
         assertThat(
-                        book.requests()
+                        journalStore
+                                .requests()
                                 .isUpToDateWith(
                                         view(new Versioned<>(hold, revision, revision + 1), null)))
                 .isFalse();
         assertThat(
-                        book.requests()
+                        journalStore
+                                .requests()
                                 .isUpToDateWith(
                                         view(new Versioned<>(hold, revision, revision - 1), null)))
                 .isTrue();
@@ -176,6 +184,6 @@ class JournalSealTest {
 
     private void sealWithAHoldOf15Minutes(Journal done) {
         Hold hold = hold(Hold.Kind.AFTER_FAILOVER, NOW.plusSeconds(900));
-        book.seal(topology(1), done, EpochRecord.Outcome.SEALED, hold);
+        journalStore.seal(topology(1), done, EpochRecord.Outcome.SEALED, hold);
     }
 }

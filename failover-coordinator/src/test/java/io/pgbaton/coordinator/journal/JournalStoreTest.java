@@ -33,13 +33,13 @@ class JournalStoreTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalStore book = fixture.book;
+    private final JournalStore journalStore = fixture.journalStore;
 
     @Test
     void shouldBeginAboveTheSealedEpoch() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
-        book.load();
+        journalStore.load();
 
         // When
         Journal journal = fixture.begin();
@@ -56,20 +56,20 @@ class JournalStoreTest {
     @Test
     void shouldRefuseAPhaseThatMayNotFollowTheOneInEtcd() {
         // Given
-        book.load();
+        journalStore.load();
         Journal revoking = fixture.begin();
-        book.write(revoking.withPhase(RecoveryPhase.READOPTING));
+        journalStore.write(revoking.withPhase(RecoveryPhase.READOPTING));
 
         // Then
         assertThatExceptionOfType(IllegalStateException.class)
-                .isThrownBy(() -> book.write(revoking.withCandidate(candidate(), Map.of())))
+                .isThrownBy(() -> journalStore.write(revoking.withCandidate(candidate(), Map.of())))
                 .withMessageContaining("PROMOTING cannot follow READOPTING");
     }
 
     @Test
     void shouldBeginWithTheFirstEpochIfNoneIsRecorded() {
         // Given
-        book.load();
+        journalStore.load();
 
         // When
         Journal journal = fixture.begin();
@@ -113,10 +113,10 @@ class JournalStoreTest {
         // Given
         Journal foreign = Journal.begin(new Epoch(4), 3, Journal.Kind.FAILOVER, "pg1", "dead", NOW);
         store.put(Key.recovery(CLUSTER), foreign);
-        book.load();
+        journalStore.load();
 
         // When
-        Journal taken = book.takeOver(foreign);
+        Journal taken = journalStore.takeOver(foreign);
 
         // Then
         assertThat(taken).isEqualTo(foreign.takenOverBy(fixture.token));
@@ -126,11 +126,11 @@ class JournalStoreTest {
     @Test
     void shouldNotWriteWhenTakingOverItsOwnJournal() {
         // Given
-        book.load();
+        journalStore.load();
         Journal mine = fixture.begin();
 
         // When
-        Journal taken = book.takeOver(mine);
+        Journal taken = journalStore.takeOver(mine);
 
         // Then
         assertThat(taken).isSameAs(mine);
@@ -144,11 +144,11 @@ class JournalStoreTest {
     @Test
     void shouldRecordTheCandidatesRuleWhenTheCandidateIsChosen() {
         // Given
-        book.load();
+        journalStore.load();
         Journal chosen = fixture.begin().withCandidate(candidate(), Map.of());
 
         // When
-        book.write(chosen);
+        journalStore.write(chosen);
 
         // Then
         assertThat(store.value(Key.epoch(CLUSTER, Epoch.FIRST)))
@@ -158,31 +158,32 @@ class JournalStoreTest {
     @Test
     void shouldKeepTheRecordedRuleAcrossPhases() {
         // Given
-        book.load();
-        Journal chosen = book.write(fixture.begin().withCandidate(candidate(), Map.of()));
+        journalStore.load();
+        Journal chosen = journalStore.write(fixture.begin().withCandidate(candidate(), Map.of()));
 
         // When
-        book.write(chosen);
+        journalStore.write(chosen);
 
         // Then
-        assertThat(book.epochs())
+        assertThat(journalStore.epochs())
                 .containsExactly(record(1, EpochRecord.Outcome.BEGUN, candidate().rule(), null));
-        assertThat(book.openJournal()).contains(chosen);
+        assertThat(journalStore.openJournal()).contains(chosen);
     }
 
     @Test
     void shouldKeepTheRuleAndTheJournalOfAnAbandonedEpoch() {
         // Given
-        book.load();
+        journalStore.load();
         Journal abandoned =
-                book.write(fixture.begin().withCandidate(candidate(), Map.of()))
+                journalStore
+                        .write(fixture.begin().withCandidate(candidate(), Map.of()))
                         .withPhase(RecoveryPhase.ABANDONED);
 
         // When
-        book.write(abandoned);
+        journalStore.write(abandoned);
 
         // Then
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
         assertThat(store.value(Key.epoch(CLUSTER, Epoch.FIRST)))
                 .isEqualTo(record(1, EpochRecord.Outcome.ABANDONED, candidate().rule(), abandoned));
     }
@@ -192,12 +193,13 @@ class JournalStoreTest {
     @EnumSource
     void shouldAbandonAnEpochAndOpenTheNextAtomically(MemoryStore.Fault fault) {
         // Given
-        book.load();
-        Journal chosen = book.write(fixture.begin().withCandidate(candidate(), Map.of()));
+        journalStore.load();
+        Journal chosen = journalStore.write(fixture.begin().withCandidate(candidate(), Map.of()));
         store.fail(fault);
 
         // When
-        Journal next = book.succession().abandonAndBegin(chosen, NOW.plusSeconds(9), List.of());
+        Journal next =
+                journalStore.succession().abandonAndBegin(chosen, NOW.plusSeconds(9), List.of());
 
         // Then
         assertThat(store.applied()).isEqualTo(3);
@@ -210,8 +212,8 @@ class JournalStoreTest {
                                 "pg1",
                                 "dead",
                                 NOW.plusSeconds(9)));
-        assertThat(book.openJournal()).contains(next);
-        assertThat(book.epochs())
+        assertThat(journalStore.openJournal()).contains(next);
+        assertThat(journalStore.epochs())
                 .containsExactly(
                         record(
                                 1,
@@ -224,14 +226,14 @@ class JournalStoreTest {
     @Test
     void shouldRecordAReadoption() {
         // Given
-        book.load();
+        journalStore.load();
         Journal readopting = fixture.begin().withPhase(RecoveryPhase.READOPTING);
 
         // When
-        book.write(readopting);
+        journalStore.write(readopting);
 
         // Then
-        assertThat(book.openJournal()).contains(readopting);
+        assertThat(journalStore.openJournal()).contains(readopting);
         assertThat(store.value(Key.epoch(CLUSTER, Epoch.FIRST)))
                 .isEqualTo(record(1, EpochRecord.Outcome.BEGUN, null, null));
     }
@@ -240,10 +242,10 @@ class JournalStoreTest {
     void shouldWriteAPendingRule() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
-        book.load();
+        journalStore.load();
 
         // When
-        book.write(topology(3).withPending(candidate().rule()));
+        journalStore.write(topology(3).withPending(candidate().rule()));
 
         // Then
         assertThat(store.value(Key.topology(CLUSTER)))
@@ -253,38 +255,38 @@ class JournalStoreTest {
     @Test
     void shouldRecordAFirstEpochOnAdoption() {
         // Given
-        book.load();
+        journalStore.load();
 
         // When
-        book.adopt(topology(1));
+        journalStore.adopt(topology(1));
 
         // Then
-        assertThat(book.topology()).contains(topology(1));
-        assertThat(book.epochs())
+        assertThat(journalStore.topology()).contains(topology(1));
+        assertThat(journalStore.epochs())
                 .containsExactly(record(1, EpochRecord.Outcome.SEALED, topology(1).rule(), null));
     }
 
     @Test
     void shouldNotAdoptAClusterThatAnotherDeciderAdopted() {
         // Given
-        book.load();
+        journalStore.load();
         store.put(Key.topology(CLUSTER), topology(2));
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(() -> book.adopt(topology(1)));
+                .isThrownBy(() -> journalStore.adopt(topology(1)));
         assertThat(store.value(Key.topology(CLUSTER))).isEqualTo(topology(2));
     }
 
     @Test
     void shouldWriteAndDeleteTheRefusal() {
         // Given
-        book.load();
+        journalStore.load();
         Refusal refusal = new Refusal(Epoch.FIRST, "on-hold", "held", Map.of(), NOW);
-        book.notices().refusal(refusal);
+        journalStore.notices().refusal(refusal);
 
         // When
-        book.notices().refusal(null);
+        journalStore.notices().refusal(null);
 
         // Then
         assertThat(store.value(Key.refusal(CLUSTER))).isNull();

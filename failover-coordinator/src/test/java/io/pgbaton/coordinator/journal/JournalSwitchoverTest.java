@@ -31,17 +31,17 @@ class JournalSwitchoverTest {
 
     private final JournalFixture fixture = new JournalFixture();
     private final MemoryStore store = fixture.store;
-    private final JournalStore book = fixture.book;
+    private final JournalStore journalStore = fixture.journalStore;
 
     @Test
     void shouldBeginASwitchoverTogetherWithItsRequest() {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         store.put(Key.switchover(CLUSTER), request());
-        book.load();
+        journalStore.load();
 
         // When
-        Journal journal = Epochs.begin(book, request(), report(), "to pg2", NOW);
+        Journal journal = Epochs.begin(journalStore, request(), report(), "to pg2", NOW);
 
         // Then
         assertThat(journal.epoch()).isEqualTo(new Epoch(4));
@@ -58,7 +58,7 @@ class JournalSwitchoverTest {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         store.put(Key.switchover(CLUSTER), request());
-        book.load();
+        journalStore.load();
         store.put(
                 Key.switchover(CLUSTER),
                 request()
@@ -66,7 +66,7 @@ class JournalSwitchoverTest {
 
         // When, Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class)
-                .isThrownBy(() -> Epochs.begin(book, request(), report(), "to pg2", NOW));
+                .isThrownBy(() -> Epochs.begin(journalStore, request(), report(), "to pg2", NOW));
         assertThat(store.value(Key.recovery(CLUSTER))).isNull();
     }
 
@@ -75,15 +75,15 @@ class JournalSwitchoverTest {
         // Given
         store.put(Key.topology(CLUSTER), topology(3));
         store.put(Key.switchover(CLUSTER), request());
-        book.load();
+        journalStore.load();
         Journal chosen =
-                book.write(
-                        Epochs.begin(book, request(), report(), "to pg2", NOW)
+                journalStore.write(
+                        Epochs.begin(journalStore, request(), report(), "to pg2", NOW)
                                 .withPhase(RecoveryPhase.REVOKING)
                                 .withCandidate(candidate(), Map.of()));
 
         // When
-        Journal next = book.succession().abandonAndBegin(chosen, NOW, List.of());
+        Journal next = journalStore.succession().abandonAndBegin(chosen, NOW, List.of());
 
         // Then
         assertThat(next.kind()).isEqualTo(Journal.Kind.FAILOVER);
@@ -93,17 +93,17 @@ class JournalSwitchoverTest {
     @Test
     void shouldDetectASwitchoverRequest() {
         // Given
-        book.load();
+        journalStore.load();
         long revision = store.put(Key.switchover(CLUSTER), request()).revision();
         ClusterView view = view(null, new Versioned<>(request(), revision, revision));
 
         // When
-        boolean before = book.requests().isUpToDateWith(view);
-        book.load();
+        boolean before = journalStore.requests().isUpToDateWith(view);
+        journalStore.load();
 
         // Then
         assertThat(before).isFalse();
-        assertThat(book.requests().isUpToDateWith(view)).isTrue();
-        assertThat(book.requests().switchover()).contains(request());
+        assertThat(journalStore.requests().isUpToDateWith(view)).isTrue();
+        assertThat(journalStore.requests().switchover()).contains(request());
     }
 }

@@ -56,7 +56,7 @@ class PodLabelerTest {
         AlertBoard alerts = new AlertBoard(fixture.store, "orders", null, event -> {});
 
         // When
-        try (PodLabeler doors = new PodLabeler(decider(pods, null), pods, alerts)) {
+        try (PodLabeler podLabeler = new PodLabeler(decider(pods, null), pods, alerts)) {
 
             // Then
             await().until(() -> "primary".equals(pods.labels("pg1").orElseThrow().role()));

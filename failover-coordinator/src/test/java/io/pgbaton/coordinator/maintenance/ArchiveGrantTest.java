@@ -79,7 +79,7 @@ class ArchiveGrantTest {
         grant.grant(MINE, topology);
 
         // Then
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class,

@@ -45,7 +45,7 @@ class InPlaceRestartTest {
         // Then
         assertThat(request().stops()).extracting(RestartStep::node).containsExactly("pg1", "pg2");
         assertThat(hold().orElseThrow().until()).isNotNull();
-        assertThat(fixture.book.requests().switchover()).isEmpty();
+        assertThat(fixture.journalStore.requests().switchover()).isEmpty();
 
         // When
         await().until(
@@ -106,7 +106,7 @@ class InPlaceRestartTest {
         // Given
         begin("true");
         Hold own = new Hold(Hold.Kind.OPERATOR, "ann", "storage work", DeciderFixture.NOW, null);
-        fixture.book.requests().hold(own);
+        fixture.journalStore.requests().hold(own);
 
         // When
         restarts.releaseIfPrimaryFailed(topology, judgement(new Verdict.Silent()));
@@ -183,7 +183,7 @@ class InPlaceRestartTest {
                                 base.events(),
                                 base.clock(),
                                 pods),
-                        fixture.book,
+                        fixture.journalStore,
                         NodeActivity.UNOBSERVED,
                         () -> CompletableFuture.completedFuture(starts.now()));
         requestRestart();
@@ -200,7 +200,7 @@ class InPlaceRestartTest {
     private void requestRestart() {
         fixture.answers("pg1", DeciderFixture.primary(LIMIT));
         fixture.answers("pg2", DeciderFixture.standby("pg2", LIMIT));
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(RestartRequest.request("1", "ann", null, false, DeciderFixture.NOW));
         advance();
@@ -214,7 +214,7 @@ class InPlaceRestartTest {
     private RollingRestarts restarts() {
         return new RollingRestarts(
                 fixture.context,
-                fixture.book,
+                fixture.journalStore,
                 NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }
@@ -224,10 +224,10 @@ class InPlaceRestartTest {
     }
 
     private Optional<Hold> hold() {
-        return fixture.book.requests().hold();
+        return fixture.journalStore.requests().hold();
     }
 
     private RestartRequest request() {
-        return fixture.book.requests().restart().orElseThrow();
+        return fixture.journalStore.requests().restart().orElseThrow();
     }
 }

@@ -43,15 +43,16 @@ class QuorumRuleMaintenanceTest {
     private final MemoryStore store = new MemoryStore();
     private final long token =
             store.put(Key.decider("orders"), new Member("d1", "d1:8082", Instant.EPOCH)).revision();
-    private final JournalStore book =
+    private final JournalStore journalStore =
             new JournalStore(
                     store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
 
     @BeforeEach
     void aTopology() {
-        book.load();
+        journalStore.load();
         QuorumRule rule = rule("pg2", "pg3");
-        book.adopt(new Topology(Epoch.FIRST, "pg1", rule, null, 1, Instant.EPOCH, "adopted"));
+        journalStore.adopt(
+                new Topology(Epoch.FIRST, "pg1", rule, null, 1, Instant.EPOCH, "adopted"));
     }
 
     @Test
@@ -108,8 +109,8 @@ class QuorumRuleMaintenanceTest {
         Evidence evidence = seen(List.of(hidden));
 
         // When
-        keeping.advanceRuleChange(book, topology(), evidence, Set.of());
-        keeping.advanceRuleChange(book, topology(), evidence, Set.of());
+        keeping.advanceRuleChange(journalStore, topology(), evidence, Set.of());
+        keeping.advanceRuleChange(journalStore, topology(), evidence, Set.of());
 
         // Then
         assertThat(topology().pending()).isNull();
@@ -153,18 +154,18 @@ class QuorumRuleMaintenanceTest {
         seen.putAll(DeciderFixture.seen("pg4", DeciderFixture.delayed("pg4")).byNode());
 
         // When
-        keeping.advanceRuleChange(book, topology(), new Evidence(seen), Set.of("pg4"));
+        keeping.advanceRuleChange(journalStore, topology(), new Evidence(seen), Set.of("pg4"));
 
         // Then
         assertThat(topology().pending()).isNull();
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow();
+        return journalStore.topology().orElseThrow();
     }
 
     private void look(QuorumRuleMaintenance keeping, Set<String> following, String... streamedTo) {
-        keeping.advanceRuleChange(book, topology(), seen(streamedTo), following);
+        keeping.advanceRuleChange(journalStore, topology(), seen(streamedTo), following);
     }
 
     private static QuorumRuleMaintenance keeping(Duration shrinkAfter) {

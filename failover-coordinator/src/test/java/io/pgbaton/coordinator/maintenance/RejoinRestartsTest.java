@@ -41,22 +41,22 @@ class RejoinRestartsTest {
 
     private static final String FENCED = "ANY 1 (\"pgbaton_fenced_4\")";
 
-    private final List<Event> told = new CopyOnWriteArrayList<>();
-    @TempDir private Path folder;
+    private final List<Event> reported = new CopyOnWriteArrayList<>();
+    @TempDir private Path directory;
 
     @Test
     void shouldRestartAFencedPrimaryThatStillRuns() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
 
         // When
         restarts.restartNodesThatMustRejoin(
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg1")).exists());
-        assertThat(told).isEmpty();
+        await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
+        assertThat(reported).isEmpty();
     }
 
     @Test
@@ -71,8 +71,8 @@ class RejoinRestartsTest {
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
-        assertThat(told.getFirst())
+        await().untilAsserted(() -> assertThat(reported).hasSize(1));
+        assertThat(reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         alert -> {
@@ -93,7 +93,7 @@ class RejoinRestartsTest {
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(told)
+                                assertThat(reported)
                                         .singleElement()
                                         .isInstanceOfSatisfying(
                                                 AlertOpened.class,
@@ -108,7 +108,7 @@ class RejoinRestartsTest {
         RejoinRestarts restarts = restarts("");
         restarts.restartNodesThatMustRejoin(
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
+        await().untilAsserted(() -> assertThat(reported).hasSize(1));
 
         // When
         restarts.restartNodesThatMustRejoin(
@@ -117,8 +117,10 @@ class RejoinRestartsTest {
                 topology(), seen("pg1", standby("pgbaton_4_pg1")), Set.of());
 
         // Then
-        await().until(() -> told.size() > 1);
-        assertThat(told.subList(1, told.size())).singleElement().isInstanceOf(AlertResolved.class);
+        await().until(() -> reported.size() > 1);
+        assertThat(reported.subList(1, reported.size()))
+                .singleElement()
+                .isInstanceOf(AlertResolved.class);
     }
 
     /** With two switchovers within a minute, the same node can be the old primary twice. */
@@ -126,11 +128,11 @@ class RejoinRestartsTest {
     void shouldNotDelayTheNextRestartOfANodeThatHadRejoined() throws IOException {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
         restarts.restartNodesThatMustRejoin(
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
-        await().untilAsserted(() -> assertThat(folder.resolve("pg1")).exists());
-        Files.delete(folder.resolve("pg1"));
+        await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
+        Files.delete(directory.resolve("pg1"));
 
         // When
         restarts.restartNodesThatMustRejoin(
@@ -139,7 +141,7 @@ class RejoinRestartsTest {
                 topology(), seen("pg1", primary(FENCED, true)), Set.of());
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg1")).exists());
+        await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
     }
 
     /** H5: in a two-node cluster, no other node could acknowledge the marker. */
@@ -147,7 +149,7 @@ class RejoinRestartsTest {
     void shouldRestartAFencedPrimaryThatAPromotedCandidateWaitsFor() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
         Journal promoting =
                 Journal.begin(new Epoch(5), 1, Journal.Kind.FAILOVER, "pg1", "dead", Instant.EPOCH)
                         .withCandidate(candidate("pg1"), Map.of());
@@ -155,12 +157,12 @@ class RejoinRestartsTest {
         // When
         restarts.restartVotersForSeal(
                 promoting, topology(), List.of(), seen("pg1", primary(FENCED, true)));
-        boolean early = Files.exists(folder.resolve("pg1"));
+        boolean early = Files.exists(directory.resolve("pg1"));
         restarts.restartVotersForSeal(
                 sealing("pg1"), topology(), List.of(), seen("pg1", primary(FENCED, true)));
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg1")).exists());
+        await().untilAsserted(() -> assertThat(directory.resolve("pg1")).exists());
         assertThat(early).isFalse();
     }
 
@@ -178,8 +180,8 @@ class RejoinRestartsTest {
                 sealing("pg1"), topology(), List.of(), seen("pg1", primary(FENCED, true)));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
-        assertThat(told.getFirst())
+        await().untilAsserted(() -> assertThat(reported).hasSize(1));
+        assertThat(reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         alert ->
@@ -194,7 +196,7 @@ class RejoinRestartsTest {
         RejoinRestarts restarts =
                 restarts(
                         "restart: { command: [touch, \""
-                                + folder
+                                + directory
                                 + "/{node}\"] }\n  rejoin: { reclone: automatic }");
         Journal sealing = sealing("pg3");
         EpochRecord record =
@@ -207,12 +209,12 @@ class RejoinRestartsTest {
 
         // When
         restarts.restartVotersForSeal(sealing, topology(), List.of(), seen("pg3", standby("")));
-        boolean unrecorded = Files.exists(folder.resolve("pg3"));
+        boolean unrecorded = Files.exists(directory.resolve("pg3"));
         restarts.restartVotersForSeal(
                 sealing, topology(), List.of(record), seen("pg3", standby("")));
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg3")).exists());
+        await().untilAsserted(() -> assertThat(directory.resolve("pg3")).exists());
         assertThat(unrecorded).isFalse();
     }
 
@@ -224,7 +226,7 @@ class RejoinRestartsTest {
     void shouldRestartACandidateThatWasKilledInMidPromotionAndStarted() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
         Journal readopting =
                 Journal.begin(new Epoch(6), 1, Journal.Kind.FAILOVER, "pg2", "dead", Instant.EPOCH)
                         .withPhase(RecoveryPhase.READOPTING);
@@ -236,7 +238,7 @@ class RejoinRestartsTest {
         // When
         restarts.restartVotersForSeal(
                 readopting, topology(), List.of(), seen("pg3", primary("ANY 1 (\"pg1\")", false)));
-        boolean neverChosen = Files.exists(folder.resolve("pg3"));
+        boolean neverChosen = Files.exists(directory.resolve("pg3"));
         restarts.restartVotersForSeal(
                 readopting,
                 topology(),
@@ -244,7 +246,7 @@ class RejoinRestartsTest {
                 seen("pg3", primary("ANY 1 (\"pg1\")", false)));
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg3")).exists());
+        await().untilAsserted(() -> assertThat(directory.resolve("pg3")).exists());
         assertThat(neverChosen).isFalse();
     }
 
@@ -254,29 +256,29 @@ class RejoinRestartsTest {
         RejoinRestarts restarts =
                 restarts(
                         "restart: { command: [touch, \""
-                                + folder
+                                + directory
                                 + "/{node}\"] }\n  rejoin: { reclone: automatic }");
 
         // When
         restarts.restartNodesThatMustRejoin(topology(), seen("pg3", standby("")), Set.of("pg3"));
 
         // Then
-        await().untilAsserted(() -> assertThat(folder.resolve("pg3")).exists());
-        assertThat(told).isEmpty();
+        await().untilAsserted(() -> assertThat(directory.resolve("pg3")).exists());
+        assertThat(reported).isEmpty();
     }
 
     @Test
     void shouldAskAnOperatorIfAStandbysDataMayNotBeReplaced() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
 
         // When
         restarts.restartNodesThatMustRejoin(topology(), seen("pg3", standby("")), Set.of("pg3"));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
-        assertThat(told.getFirst())
+        await().untilAsserted(() -> assertThat(reported).hasSize(1));
+        assertThat(reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         alert ->
@@ -284,7 +286,7 @@ class RejoinRestartsTest {
                                         .contains(
                                                 "pg3 cannot follow the primary with its current data",
                                                 "--node pg3 --data DIRECTORY --reclone"));
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     private static Journal sealing(String voter) {
@@ -302,7 +304,7 @@ class RejoinRestartsTest {
     void shouldLeaveAllOtherNodesAlone() {
         // Given
         RejoinRestarts restarts =
-                restarts("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+                restarts("restart: { command: [touch, \"" + directory + "/{node}\"] }");
 
         // When
         restarts.restartNodesThatMustRejoin(
@@ -315,12 +317,12 @@ class RejoinRestartsTest {
                 topology(), seen("pg1", primary("ANY 1 (\"pg2\")", false)), Set.of());
 
         // Then
-        assertThat(folder).isEmptyDirectory();
-        assertThat(told).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+        assertThat(reported).isEmpty();
     }
 
     private RejoinRestarts restarts(String more) {
-        AlertBoard alerts = new AlertBoard(new MemoryStore(), "orders", null, told::add);
+        AlertBoard alerts = new AlertBoard(new MemoryStore(), "orders", null, reported::add);
         Clock clock = Clock.systemUTC();
         return new RejoinRestarts(
                 new RecoveryContext(
@@ -330,7 +332,7 @@ class RejoinRestartsTest {
                         },
                         step -> {},
                         Timing.DEFAULT,
-                        new AlertRouter(alerts, told::add, clock),
+                        new AlertRouter(alerts, reported::add, clock),
                         clock));
     }
 

@@ -44,11 +44,11 @@ class RejoinedNodesTest {
                     Instant.EPOCH,
                     false);
 
-    private final List<Event> told = new CopyOnWriteArrayList<>();
+    private final List<Event> reported = new CopyOnWriteArrayList<>();
     private final MemoryStore store = new MemoryStore();
     private final long token =
             store.put(Key.decider("orders"), new Member("d1", "d1:8082", Instant.EPOCH)).revision();
-    private final JournalStore book =
+    private final JournalStore journalStore =
             new JournalStore(
                     store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
     private final RejoinedNodes rejoinedNodes = new RejoinedNodes(store, context());
@@ -71,16 +71,17 @@ class RejoinedNodesTest {
     void shouldReportOnceHowANodeRejoinedAndWhatItLost() {
         // Given
         store.put(RECORD, REWOUND);
-        book.load();
+        journalStore.load();
 
         // When
-        rejoinedNodes.checkForRejoins(book, topology, Set.of("pg3"));
-        rejoinedNodes.checkForRejoins(book, topology, Set.of("pg1", "pg3"));
+        rejoinedNodes.checkForRejoins(journalStore, topology, Set.of("pg3"));
+        rejoinedNodes.checkForRejoins(journalStore, topology, Set.of("pg1", "pg3"));
         await().until(() -> onRecord().told());
-        new RejoinedNodes(store, context()).checkForRejoins(book, topology, Set.of("pg1", "pg3"));
+        new RejoinedNodes(store, context())
+                .checkForRejoins(journalStore, topology, Set.of("pg1", "pg3"));
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         new NodeRejoined(
                                 "orders",
@@ -96,14 +97,14 @@ class RejoinedNodesTest {
     void shouldReportARejoinThatThePreviousDeciderDidNotPublish() {
         // Given
         store.put(RECORD, REWOUND);
-        book.load();
+        journalStore.load();
 
         // When
-        rejoinedNodes.checkForRejoins(book, topology, Set.of("pg1", "pg3"));
+        rejoinedNodes.checkForRejoins(journalStore, topology, Set.of("pg1", "pg3"));
 
         // Then
         await().until(() -> onRecord().told());
-        assertThat(told).hasSize(1);
+        assertThat(reported).hasSize(1);
     }
 
     @Test
@@ -111,14 +112,14 @@ class RejoinedNodesTest {
         // Given
         store.put(RECORD, REWOUND);
         store.put(Key.rejoin("orders", FOUR, "pg3"), of("pg3"));
-        book.load();
+        journalStore.load();
 
         // When
-        rejoinedNodes.checkForRejoins(book, topology, Set.of("pg3"));
+        rejoinedNodes.checkForRejoins(journalStore, topology, Set.of("pg3"));
 
         // Then
-        await().until(() -> !told.isEmpty());
-        assertThat(told).singleElement().extracting(Event::subject).isEqualTo("pg3");
+        await().until(() -> !reported.isEmpty());
+        assertThat(reported).singleElement().extracting(Event::subject).isEqualTo("pg3");
         assertThat(onRecord().told()).isFalse();
     }
 
@@ -134,13 +135,13 @@ class RejoinedNodesTest {
                         null,
                         List.of("pg1", "pg2", "pg3"));
         store.put(Key.epoch("orders", abandoned.epoch()), abandoned);
-        book.load();
+        journalStore.load();
 
         // When
-        rejoinedNodes.checkForRejoins(book, topology, Set.of("pg3"));
+        rejoinedNodes.checkForRejoins(journalStore, topology, Set.of("pg3"));
 
         // Then: the primary pg2 is removed from the list too, because it is on its own WAL history.
-        assertThat(book.epochs())
+        assertThat(journalStore.epochs())
                 .singleElement()
                 .satisfies(record -> assertThat(record.toReclone()).containsExactly("pg1"));
     }
@@ -161,7 +162,7 @@ class RejoinedNodesTest {
                 },
                 step -> {},
                 Timing.DEFAULT,
-                told::add,
+                reported::add,
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingRestartsTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final NextStarts starts = new NextStarts();
     private DeciderFixture fixture = new DeciderFixture("");
     private RollingRestarts restarts = restarts();
@@ -37,7 +37,7 @@ class RollingRestartsTest {
 
     @BeforeEach
     void restartable() {
-        open("restart: { command: [touch, \"" + folder + "/{node}\"] }");
+        open("restart: { command: [touch, \"" + directory + "/{node}\"] }");
     }
 
     private void open(String more) {
@@ -56,7 +56,7 @@ class RollingRestartsTest {
         await().untilAsserted(
                         () -> {
                             look(1);
-                            assertThat(folder.resolve("pg2")).exists();
+                            assertThat(directory.resolve("pg2")).exists();
                         });
 
         // Then
@@ -71,8 +71,8 @@ class RollingRestartsTest {
                         });
 
         // Then
-        assertThat(folder.resolve("pg3")).doesNotExist();
-        assertThat(folder.resolve("pg1")).doesNotExist();
+        assertThat(directory.resolve("pg3")).doesNotExist();
+        assertThat(directory.resolve("pg1")).doesNotExist();
     }
 
     @Test
@@ -85,13 +85,13 @@ class RollingRestartsTest {
         look(3);
 
         // Then
-        SwitchoverRequest asked = fixture.book.requests().switchover().orElseThrow();
+        SwitchoverRequest asked = fixture.journalStore.requests().switchover().orElseThrow();
         assertThat(asked.waiting()).isTrue();
         assertThat(asked.author()).isEqualTo("ann, for a restart");
-        assertThat(folder.resolve("pg1")).doesNotExist();
+        assertThat(directory.resolve("pg1")).doesNotExist();
 
         // When
-        fixture.book.requests().storeResult(ended(asked, "pg2"));
+        fixture.journalStore.requests().storeResult(ended(asked, "pg2"));
         topology = fixture.topology("pg2");
         fixture.answers("pg2", DeciderFixture.primary());
         look(1);
@@ -104,7 +104,7 @@ class RollingRestartsTest {
     void shouldSkipAPrimaryThatAnotherMajorVersionReplicatesFrom() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary("shared_buffers"));
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(
                         MajorUpgrade.request("1", "ann", Instant.EPOCH, 17, 18, "", "pg2-18", "pg1")
@@ -130,9 +130,10 @@ class RollingRestartsTest {
         look(3);
 
         // When
-        fixture.book
+        fixture.journalStore
                 .requests()
-                .storeResult(ended(fixture.book.requests().switchover().orElseThrow(), "pg1"));
+                .storeResult(
+                        ended(fixture.journalStore.requests().switchover().orElseThrow(), "pg1"));
         look(1);
 
         // Then
@@ -198,7 +199,7 @@ class RollingRestartsTest {
 
         // Then
         assertThat(request().state()).isEqualTo(State.STOPPED);
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
@@ -235,7 +236,7 @@ class RollingRestartsTest {
     void shouldRefuseWithoutACommandAndOnHold() {
         // Given
         open("restart: { command: [\"true\", \"{node}\"] }");
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .hold(new Hold(Hold.Kind.OPERATOR, "bob", "racks", DeciderFixture.NOW, null));
         ask(null, false);
@@ -271,7 +272,7 @@ class RollingRestartsTest {
         assertThat(request().stops())
                 .extracting(RestartRequest.RestartStep::node)
                 .containsExactly("pg2");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
@@ -300,7 +301,7 @@ class RollingRestartsTest {
         // Then
         assertThat(request().state()).isEqualTo(State.REFUSED);
         assertThat(request().answer()).contains("Restart the primary first");
-        assertThat(folder).isEmptyDirectory();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @ParameterizedTest
@@ -317,14 +318,15 @@ class RollingRestartsTest {
         // Then
         assertThat(request().state()).isEqualTo(State.STOPPED);
         assertThat(request().answer()).startsWith(node + " would not come back");
-        assertThat(folder).isEmptyDirectory();
-        assertThat(fixture.book.requests().switchover()).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+        assertThat(fixture.journalStore.requests().switchover()).isEmpty();
     }
 
     @Test
     void shouldRefuseWhileANodeCannotBeChecked() {
         // Given: every connection is refused
-        restarts = new RollingRestarts(fixture.context, fixture.book, NodeActivity.UNOBSERVED);
+        restarts =
+                new RollingRestarts(fixture.context, fixture.journalStore, NodeActivity.UNOBSERVED);
         ask("pg2", false);
 
         // When
@@ -343,13 +345,13 @@ class RollingRestartsTest {
     private RollingRestarts restarts() {
         return new RollingRestarts(
                 fixture.context,
-                fixture.book,
+                fixture.journalStore,
                 NodeActivity.UNOBSERVED,
                 () -> CompletableFuture.completedFuture(starts.now()));
     }
 
     private void ask(@Nullable String node, boolean dryRun) {
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(RestartRequest.request("1", "ann", node, dryRun, DeciderFixture.NOW));
     }
@@ -361,7 +363,7 @@ class RollingRestartsTest {
     }
 
     private RestartRequest request() {
-        return fixture.book.requests().restart().orElseThrow();
+        return fixture.journalStore.requests().restart().orElseThrow();
     }
 
     private SwitchoverRequest ended(SwitchoverRequest asked, String primary) {

@@ -117,7 +117,7 @@ class RuleChangeTest {
     @Test
     void shouldCountARolledBackRuleUntilTheRestoredOneIsConfirmed() throws NodeException {
         // Given
-        fixture.book.write(topology().withPending(one));
+        fixture.journalStore.write(topology().withPending(one));
         List<Topology> whenApplied = new CopyOnWriteArrayList<>();
         primary.onNames = () -> whenApplied.add(topology());
         primary.confirmed = false;
@@ -141,7 +141,7 @@ class RuleChangeTest {
     @Test
     void shouldNotBeginAnotherWhileOneIsPending() {
         // Given
-        fixture.book.write(topology().withPending(one));
+        fixture.journalStore.write(topology().withPending(one));
 
         // When
         assertThatThrownBy(() -> change.changeTo(topology(), rule(1, "r3"), "dropped r2"))
@@ -181,7 +181,7 @@ class RuleChangeTest {
     }
 
     private Topology topology() {
-        return fixture.book.topology().orElseThrow();
+        return fixture.journalStore.topology().orElseThrow();
     }
 
     private static QuorumRule rule(int n, String... voters) {

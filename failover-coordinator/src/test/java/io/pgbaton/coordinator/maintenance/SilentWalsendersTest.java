@@ -59,7 +59,7 @@ class SilentWalsendersTest {
 
     private List<String> findLater(
             String flushed, long unconfirmed, Map<String, ReplayBacklog> backlogs) {
-        nanos += SilentWalsenders.SILENCE.toNanos();
+        nanos += SilentWalsenders.SILENCE_THRESHOLD.toNanos();
         fixture.answers(
                 "pg1",
                 DeciderFixture.primary(

@@ -34,12 +34,12 @@ class StrayPrimaryTest {
         try (StreamingMaintenance maintenance =
                 new StreamingMaintenance(decider, context, readiness)) {
             maintenance.fenceStrayPrimaries(
-                    fixture.book, fixture.topology("pg1"), fixture.evidence());
+                    fixture.journalStore, fixture.topology("pg1"), fixture.evidence());
 
             // Then
-            await().until(() -> !fixture.told.isEmpty());
+            await().until(() -> !fixture.reported.isEmpty());
         }
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
@@ -75,10 +75,10 @@ class StrayPrimaryTest {
         try (StreamingMaintenance maintenance =
                 new StreamingMaintenance(
                         decider, context, new ReadinessWatch(context, System::nanoTime))) {
-            maintenance.fence(new Promise(new Epoch(4), fixture.book.token()), "pg2");
+            maintenance.fence(new Promise(new Epoch(4), fixture.journalStore.token()), "pg2");
         }
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 }

@@ -93,10 +93,10 @@ final class CallResponses {
         if (!node.up) {
             return Reply.failed(NodeException.Kind.REFUSED);
         }
-        boolean told =
+        boolean reported =
                 !world.cluster.setup.has(Fix.POSTMASTER_ASKED)
                         || ModelSettings.standstillLies(world, proc, index);
-        if (node.reloadAsked && !told) {
+        if (node.reloadAsked && !reported) {
             return late ? ModelServer.silent() : null;
         }
         return new Reply.Connected();
@@ -172,11 +172,11 @@ final class CallResponses {
         if (!RECOVERY.contains(proc.execution().task().what())) {
             return new Reply.Listed(truth);
         }
-        List<Store.RawEntry> told = new ArrayList<>();
+        List<Store.RawEntry> reported = new ArrayList<>();
         for (Store.RawEntry entry : truth.entries()) {
-            told.add(told(world.cluster.setup, proc.execution().task(), entry, variant));
+            reported.add(told(world.cluster.setup, proc.execution().task(), entry, variant));
         }
-        return new Reply.Listed(new Store.Snapshot(truth.revision(), told));
+        return new Reply.Listed(new Store.Snapshot(truth.revision(), reported));
     }
 
     private static Store.RawEntry told(

@@ -361,8 +361,8 @@ class DeadEndsTest {
 
     private static void assertHealed(Scenario scenario, boolean serves, String... lost) {
         RecoveryWithoutFaults.End end = scenario.healed(lost);
-        String told = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
-        assertThat(end.serves()).as(told).isEqualTo(serves);
-        assertThat(end.world().violation).as(told).isNull();
+        String reported = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
+        assertThat(end.serves()).as(reported).isEqualTo(serves);
+        assertThat(end.world().violation).as(reported).isNull();
     }
 }

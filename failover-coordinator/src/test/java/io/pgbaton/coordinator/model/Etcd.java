@@ -295,10 +295,10 @@ final class Etcd {
 
     /** Returns a copy of the journal that has only the matching steps, without their times. */
     static Journal only(Predicate<String> steps, Journal journal) {
-        List<Journal.Step> told = new ArrayList<>();
+        List<Journal.Step> reported = new ArrayList<>();
         for (Journal.Step step : journal.steps()) {
             if (steps.test(step.name())) {
-                told.add(new Journal.Step(step.name(), WorldSetup.NOW, 0, step.detail()));
+                reported.add(new Journal.Step(step.name(), WorldSetup.NOW, 0, step.detail()));
             }
         }
         return new Journal(
@@ -311,7 +311,7 @@ final class Etcd {
                 journal.candidate(),
                 journal.restoreCommands(),
                 journal.began(),
-                told);
+                reported);
     }
 
     static <T> T value(String json, Class<T> type) {

@@ -37,9 +37,9 @@ class FormerPrimaryTest {
 
         // Then
         RecoveryWithoutFaults.End end = scenario.healed("v");
-        String told = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
-        assertThat(end.world().violation).as(told).isNull();
-        assertThat(end.serves()).as(told).isTrue();
+        String reported = scenario.told() + String.join("\n", end.steps()) + "\n" + end.world();
+        assertThat(end.world().violation).as(reported).isNull();
+        assertThat(end.serves()).as(reported).isTrue();
     }
 
     /**

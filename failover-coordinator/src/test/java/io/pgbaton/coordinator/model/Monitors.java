@@ -28,12 +28,12 @@ final class Monitors {
             if (!world.cluster.has(i)) {
                 continue;
             }
-            Map<String, AgedObservation> sightings = new TreeMap<>();
+            Map<String, AgedObservation> observations = new TreeMap<>();
             for (String vantage : WorldSetup.VANTAGES) {
-                sightings.put(
+                observations.put(
                         vantage, new AgedObservation(observed(world, i, vantage), Duration.ZERO));
             }
-            all.put(world.cluster.name(i), sightings);
+            all.put(world.cluster.name(i), observations);
         }
         return new Evidence(all);
     }

@@ -26,9 +26,9 @@ record PortStore(Function<Call, Reply> port) implements Store {
     }
 
     @Override
-    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
         List<Call.Write> writes = changes.stream().map(PortStore::write).toList();
-        long token = fence == null ? 0 : fence.token();
+        long token = leaderGuard == null ? 0 : leaderGuard.token();
         Call call = new Call.Commit(Run.thread(), token, writes);
         Reply.Committed done = (Reply.Committed) port.apply(call);
         return done.revision() == 0 ? OptionalLong.empty() : OptionalLong.of(done.revision());

@@ -65,11 +65,11 @@ final class Preparing {
         Journal open = world.etcd.open().orElse(null);
         boolean unsealed =
                 open != null && open.markerRule(world.etcd.topology().rule()).isPresent();
-        boolean told = !unsealed || world.cluster.setup.has(Fix.UNSEALED_REJOINED);
+        boolean reported = !unsealed || world.cluster.setup.has(Fix.UNSEALED_REJOINED);
         return new Preparation.EtcdState(
                 world.etcd.topology(),
                 open,
-                told ? world.etcd.refusal().orElse(null) : null,
+                reported ? world.etcd.refusal().orElse(null) : null,
                 world.etcd.epochs());
     }
 

@@ -68,7 +68,7 @@ final class Run {
     private final Queue<Runnable> ready = new ConcurrentLinkedQueue<>();
     private final SortedMap<String, Waiting> waiting = new TreeMap<>();
     private final SortedSet<String> sessions = new TreeSet<>();
-    private @Nullable List<String> told;
+    private @Nullable List<String> reported;
     private final SortedMap<String, Integer> numbers = new TreeMap<>();
     private final Thread main;
 
@@ -121,22 +121,22 @@ final class Run {
 
     /** Returns the names of the open sessions. */
     List<String> sessions() {
-        List<String> known = told;
+        List<String> known = reported;
         if (known == null) {
             known = List.copyOf(sessions);
-            told = known;
+            reported = known;
         }
         return known;
     }
 
     private void opened(String session) {
         sessions.add(session);
-        told = null;
+        reported = null;
     }
 
     private void closed(String session) {
         if (sessions.remove(session)) {
-            told = null;
+            reported = null;
         }
     }
 
@@ -151,10 +151,10 @@ final class Run {
     /**
      * Responds to one thread's call, and runs all threads until they block again.
      *
-     * @param atOnce responds immediately to queries in the meantime
+     * @param immediately responds immediately to queries in the meantime
      */
-    void deliver(String thread, Reply reply, ImmediateReplies atOnce) {
-        looks = atOnce;
+    void deliver(String thread, Reply reply, ImmediateReplies immediately) {
+        looks = immediately;
         Waiting at = waiting.remove(thread);
         if (at == null) {
             throw new IllegalStateException(thread + " waits for nothing");

@@ -155,9 +155,9 @@ final class Scenario {
     }
 
     /** Runs until the condition is true, or only blocked moves are left. */
-    Scenario until(Predicate<World> so) {
+    Scenario until(Predicate<World> condition) {
         for (int i = 0; i < LONGEST && world.violation == null; i++) {
-            if (so.test(world) || !goesOn()) {
+            if (condition.test(world) || !goesOn()) {
                 return this;
             }
         }

@@ -50,8 +50,8 @@ final class SiteDecider {
         return List.copyOf(tasks);
     }
 
-    private static void mayBegin(World world, SiteRole standing, Set<Task> tasks) {
-        switch (standing.role()) {
+    private static void mayBegin(World world, SiteRole roleInputs, Set<Task> tasks) {
+        switch (roleInputs.role()) {
             case SERVES, WAITS -> {
                 tasks.addAll(ModelDecider.mayBegin(world));
                 if (mayGive(world)) {
@@ -66,13 +66,13 @@ final class SiteDecider {
             case REPLACED -> {
                 tasks.addAll(fences(world));
                 if (!world.busy()) {
-                    replaced(world, standing).ifPresent(tasks::add);
+                    replaced(world, roleInputs).ifPresent(tasks::add);
                 }
             }
             case FOLLOWS -> {
                 tasks.addAll(fences(world));
                 if (!world.busy()) {
-                    follows(world, standing, tasks);
+                    follows(world, roleInputs, tasks);
                 }
             }
         }
@@ -93,12 +93,12 @@ final class SiteDecider {
                 && !far.cluster.has(far.primary());
     }
 
-    private static void follows(World world, SiteRole standing, Set<Task> tasks) {
+    private static void follows(World world, SiteRole roleInputs, Set<Task> tasks) {
         boolean awaits = world.etcd.open().filter(Journal::awaitingBaton).isPresent();
         if (awaits) {
             tasks.add(task(world, Task.What.STOP_AWAITING));
         } else if (world.budget.suspicions() > 0 && world.epochLeft()) {
-            tasks.add(seen(world, Task.What.AWAIT, "", standing.sight().newest()));
+            tasks.add(seen(world, Task.What.AWAIT, "", roleInputs.snapshot().newest()));
         }
         follow(world, world.etcd.topology().epoch()).ifPresent(tasks::add);
         if (!awaits && !world.epochLeft()) {
@@ -116,7 +116,9 @@ final class SiteDecider {
                             world.cluster, world.nodes[world.cluster.index(node)].log);
             for (Baton baton : batons) {
                 if (baton.canBeTaken(
-                        standing.sight().sites(), world.etcd.topology().epoch(), Promise.NONE)) {
+                        roleInputs.snapshot().sites(),
+                        world.etcd.topology().epoch(),
+                        Promise.NONE)) {
                     tasks.add(take(world, baton, node, List.of(node)));
                     tasks.add(take(world, baton, node, all));
                 }
@@ -134,10 +136,10 @@ final class SiteDecider {
      * Returns the next task of a replaced site, which first records that it was replaced, and then
      * becomes the standby site.
      */
-    private static Optional<Task> replaced(World world, SiteRole standing) {
-        return world.etcd.site().replacedIn().compareTo(standing.ownEpoch()) > 0
-                ? follow(world, standing.ownEpoch())
-                : Optional.of(seen(world, Task.What.REPLACED, "", standing.otherSiteEpoch()));
+    private static Optional<Task> replaced(World world, SiteRole roleInputs) {
+        return world.etcd.site().replacedIn().compareTo(roleInputs.ownEpoch()) > 0
+                ? follow(world, roleInputs.ownEpoch())
+                : Optional.of(seen(world, Task.What.REPLACED, "", roleInputs.otherSiteEpoch()));
     }
 
     private static Optional<Task> follow(World world, Epoch above) {
@@ -179,14 +181,14 @@ final class SiteDecider {
         if (world.farEtcd == null) {
             return ModelDecider.next(world, stuck);
         }
-        SiteRole standing = SiteObservations.fresh(world);
-        return switch (standing.role()) {
+        SiteRole roleInputs = SiteObservations.fresh(world);
+        return switch (roleInputs.role()) {
             case SERVES -> ModelDecider.next(world, stuck);
             case WAITS -> Optional.empty();
             case GIVES -> Optional.of(task(world, Task.What.KEEP));
-            case REPLACED -> replaced(world, standing);
+            case REPLACED -> replaced(world, roleInputs);
             case FOLLOWS ->
-                    takes(world, standing)
+                    takes(world, roleInputs)
                             .or(
                                     () ->
                                             world.etcd
@@ -201,16 +203,17 @@ final class SiteDecider {
         };
     }
 
-    private static Optional<Task> takes(World world, SiteRole standing) {
-        SiteSnapshot sight = standing.sight();
-        for (Map.Entry<String, SiteNodeState> node : sight.candidates().entrySet()) {
+    private static Optional<Task> takes(World world, SiteRole roleInputs) {
+        SiteSnapshot snapshot = roleInputs.snapshot();
+        for (Map.Entry<String, SiteNodeState> node : snapshot.candidates().entrySet()) {
             Baton baton = node.getValue().baton();
             if (baton != null
                     && baton.canBeTaken(
-                            sight.sites(),
+                            snapshot.sites(),
                             world.etcd.topology().epoch(),
                             node.getValue().promise())) {
-                return Optional.of(take(world, baton, node.getKey(), sight.candidates().keySet()));
+                return Optional.of(
+                        take(world, baton, node.getKey(), snapshot.candidates().keySet()));
             }
         }
         return Optional.empty();

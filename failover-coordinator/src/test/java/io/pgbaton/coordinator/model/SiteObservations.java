@@ -38,9 +38,9 @@ final class SiteObservations {
         Map<String, Promise> promised = new HashMap<>();
         for (int i = 0; i < world.nodes.length; i++) {
             if (answers(world, i)) {
-                SiteNodeState look = look(world, world.nodes[i]);
-                looks.put(world.cluster.name(i), look);
-                promised.put(world.cluster.name(i), look.promise());
+                SiteNodeState state = look(world, world.nodes[i]);
+                looks.put(world.cluster.name(i), state);
+                promised.put(world.cluster.name(i), state.promise());
             }
         }
         return standing(world, looks, promised);
@@ -132,14 +132,14 @@ final class SiteObservations {
     /** Returns the site record that {@code node prepare} reads from etcd. */
     static SiteRecord record(World world) {
         Map<String, String> witnesses = new HashMap<>();
-        Map<String, Rejoin.How> astray = new HashMap<>();
+        Map<String, Rejoin.How> diverged = new HashMap<>();
         for (ClusterSpec.Node node : world.cluster.spec.nodes()) {
             witnesses.put(node.name(), STARTED);
             if (astray(world, world.cluster.index(node.name()))) {
-                astray.put(node.name(), Rejoin.How.REWOUND);
+                diverged.put(node.name(), Rejoin.How.REWOUND);
             }
         }
-        SiteRecord record = world.etcd.site().witnessedBy(witnesses).withAstray(astray);
+        SiteRecord record = world.etcd.site().witnessedBy(witnesses).withAstray(diverged);
         return left(world)
                 .map(
                         fork ->

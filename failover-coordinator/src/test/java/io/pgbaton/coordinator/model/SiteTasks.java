@@ -26,21 +26,22 @@ final class SiteTasks {
     private SiteTasks() {}
 
     /** Runs a task to completion, and returns its result. */
-    static Object run(Task task, RecoveryContext context, JournalStore book, PoolPauses pauses)
+    static Object run(
+            Task task, RecoveryContext context, JournalStore journalStore, PoolPauses pauses)
             throws NodeException, SwitchoverAborted {
         Sites sites = Objects.requireNonNull(context.spec().sites());
-        Handover handover = new Handover(context, book, pauses);
-        SiteTaking taking = new SiteTaking(context, book, sites);
-        SiteStore site = book.site();
+        Handover handover = new Handover(context, journalStore, pauses);
+        SiteTaking taking = new SiteTaking(context, journalStore, sites);
+        SiteStore site = journalStore.site();
         List<String> seen = task.rule();
         switch (task.what()) {
             case GIVE ->
                     handover.begin(
-                            book.topology().orElseThrow(),
+                            journalStore.topology().orElseThrow(),
                             sites.other(),
                             "the model",
                             Task.drain(context));
-            case KEEP -> handover.stayActive(book.openJournal().orElseThrow());
+            case KEEP -> handover.stayActive(journalStore.openJournal().orElseThrow());
             case AWAIT -> taking.openWaitingJournal(epoch(seen), "asked");
             case STOP_AWAITING -> site.deleteBatonWait();
             case TAKE ->

@@ -120,17 +120,17 @@ record Task(
     /** Runs the task to completion, and returns its result. */
     String run(Run run) {
         try {
-            JournalStore book =
+            JournalStore journalStore =
                     new JournalStore(
                             run.store(),
                             WorldSetup.CLUSTER,
                             new LeaderGuard(Key.decider(WorldSetup.CLUSTER), token),
                             step -> {});
-            book.restrictEpochsToSite(cluster.spec);
-            book.load();
-            Object ended = decide(run, book);
+            journalStore.restrictEpochsToSite(cluster.spec);
+            journalStore.load();
+            Object ended = decide(run, journalStore);
             if (ended instanceof Outcome outcome) {
-                tell(book, outcome);
+                tell(journalStore, outcome);
             }
             return String.valueOf(ended);
         } catch (NodeException | SwitchoverAborted | RuntimeException e) {
@@ -138,61 +138,73 @@ record Task(
         }
     }
 
-    private @Nullable Object decide(Run run, JournalStore book)
+    private @Nullable Object decide(Run run, JournalStore journalStore)
             throws NodeException, SwitchoverAborted {
         RecoveryContext context = context(run);
         if (what == What.ADOPT) {
-            return new Adoption(context, book).adopt();
+            return new Adoption(context, journalStore).adopt();
         }
-        Topology topology = book.topology().orElseThrow();
+        Topology topology = journalStore.topology().orElseThrow();
         NodeAccess access = context.access(new Promise(topology.epoch(), token));
         return switch (what) {
             case ADOPT -> throw new IllegalStateException("it is adopted");
             case RECOVER ->
-                    new Recovery(context, book, patient).begin(topology.primary(), "the model");
-            case RESUME -> resume(context, book, run);
+                    new Recovery(context, journalStore, patient)
+                            .begin(topology.primary(), "the model");
+            case RESUME -> resume(context, journalStore, run);
             case ABANDON ->
-                    new Recovery(context, book).abandon(book.openJournal().orElseThrow(), "lost");
+                    new Recovery(context, journalStore)
+                            .abandon(journalStore.openJournal().orElseThrow(), "lost");
             case SWITCH_OVER ->
-                    new Switchover(context, book, pauses(run))
+                    new Switchover(context, journalStore, pauses(run))
                             .begin(
                                     SwitchoverRequest.request(
                                             "1", "the model", node, null, false, WorldSetup.NOW),
                                     new SwitchoverReport(topology.primary(), node, List.of()),
                                     drain(context));
-            case REPAIR -> repair(access, topology, book);
+            case REPAIR -> repair(access, topology, journalStore);
             case CHANGE_RULE ->
-                    new RuleChange(access, book).changeTo(topology, next(topology), "asked");
-            case LIST_SLOTS -> new RuleChange(access, book).applySynchronizedSlots(topology);
+                    new RuleChange(access, journalStore)
+                            .changeTo(topology, next(topology), "asked");
+            case LIST_SLOTS ->
+                    new RuleChange(access, journalStore).applySynchronizedSlots(topology);
             case FENCE_STRAY -> new SqlFence(access).fence(node, () -> true);
             case ARRIVED -> {
-                book.removeFromRecloneLists(node);
+                journalStore.removeFromRecloneLists(node);
                 yield "arrived";
             }
             case SUSPECT -> {
-                book.notices().writeSuspicion(suspicion(topology), token);
+                journalStore.notices().writeSuspicion(suspicion(topology), token);
                 yield "suspected";
             }
             case GIVE, KEEP, AWAIT, STOP_AWAITING, TAKE, REPLACED, FOLLOW, FENCE_OWN ->
-                    SiteTasks.run(this, context, book, pauses(run));
+                    SiteTasks.run(this, context, journalStore, pauses(run));
         };
     }
 
     /**
      * Stores or clears the refusal as {@code Refusals} does, because {@code node prepare} reads it.
      */
-    private static void tell(JournalStore book, Outcome outcome) {
+    private static void tell(JournalStore journalStore, Outcome outcome) {
         switch (outcome) {
             case Outcome.Sealed sealed -> {
-                if (book.notices().refusal().isPresent()) {
-                    book.notices().refusal(null);
+                if (journalStore.notices().refusal().isPresent()) {
+                    journalStore.notices().refusal(null);
                 }
             }
             case Outcome.RolledBack givenUp -> {}
             case Outcome.Refused(Veto veto, Map<String, String> nodes) ->
-                    refuse(book, book.topology().orElseThrow().epoch().next(), veto, nodes);
+                    refuse(
+                            journalStore,
+                            journalStore.topology().orElseThrow().epoch().next(),
+                            veto,
+                            nodes);
             case Outcome.Open(Veto veto, String reason, Map<String, String> nodes) ->
-                    refuse(book, book.openJournal().orElseThrow().epoch(), veto, nodes);
+                    refuse(
+                            journalStore,
+                            journalStore.openJournal().orElseThrow().epoch(),
+                            veto,
+                            nodes);
         }
     }
 
@@ -201,12 +213,12 @@ record Task(
      * them.
      */
     private static void refuse(
-            JournalStore book, Epoch epoch, Veto veto, Map<String, String> against) {
+            JournalStore journalStore, Epoch epoch, Veto veto, Map<String, String> against) {
         Map<String, String> nodes = new TreeMap<>();
         against.keySet().forEach(node -> nodes.put(node, ""));
         Refusal refusal = new Refusal(epoch, veto.label(), "", nodes, WorldSetup.NOW);
-        if (!book.notices().refusal().equals(Optional.of(refusal))) {
-            book.notices().refusal(refusal);
+        if (!journalStore.notices().refusal().equals(Optional.of(refusal))) {
+            journalStore.notices().refusal(refusal);
         }
     }
 
@@ -214,10 +226,10 @@ record Task(
      * Repairs a standby, and puts it on the reclone list if it has diverged. The real decider does
      * the latter on its main thread.
      */
-    private String repair(NodeAccess access, Topology topology, JournalStore book) {
+    private String repair(NodeAccess access, Topology topology, JournalStore journalStore) {
         NotRepointed objection = new FollowerRepair(access, topology).repair(node);
         if (objection != null && objection.diverged() && !cluster.spec.isRemote(node)) {
-            book.markForReclone(topology.epoch(), List.of(node));
+            journalStore.markForReclone(topology.epoch(), List.of(node));
         }
         return String.valueOf(objection);
     }
@@ -230,11 +242,11 @@ record Task(
                 List.of(WorldSetup.VANTAGES.getFirst()));
     }
 
-    private Object resume(RecoveryContext context, JournalStore book, Run run) {
-        Journal open = book.openJournal().orElseThrow();
+    private Object resume(RecoveryContext context, JournalStore journalStore, Run run) {
+        Journal open = journalStore.openJournal().orElseThrow();
         return open.kind() == Journal.Kind.SWITCHOVER
-                ? new Switchover(context, book, pauses(run)).resume(open)
-                : new Recovery(context, book, patient).resume(open);
+                ? new Switchover(context, journalStore, pauses(run)).resume(open)
+                : new Recovery(context, journalStore, patient).resume(open);
     }
 
     /** Returns a drain without a time limit. Clients are not modeled, so it never waits. */

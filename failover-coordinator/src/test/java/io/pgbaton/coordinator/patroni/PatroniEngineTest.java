@@ -48,17 +48,18 @@ class PatroniEngineTest {
         fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));
         fixture.patroni("members/pg3", DeciderFixture.member("10.0.0.3"));
         fixture.patroni("leader", "pg2");
-        Journal open = Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW);
+        Journal open =
+                Epochs.begin(fixture.journalStore, "pg1", "dead: a test", DeciderFixture.NOW);
 
         // When
         engine.runRound(fixture.topology("pg1"), open);
-        nanos += UnprovenLeaderAlert.PATIENCE.toNanos();
+        nanos += UnprovenLeaderAlert.TIMEOUT.toNanos();
         engine.runRound(fixture.topology("pg1"), open);
 
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(fixture.told)
+                                assertThat(fixture.reported)
                                         .filteredOn(AlertOpened.class::isInstance)
                                         .singleElement()
                                         .extracting(event -> ((AlertOpened) event).text())
@@ -71,10 +72,10 @@ class PatroniEngineTest {
         engine.runRound(fixture.topology("pg1"), open);
 
         // Then
-        assertThat(fixture.book.topology()).map(Topology::primary).contains("pg2");
+        assertThat(fixture.journalStore.topology()).map(Topology::primary).contains("pg2");
         await().untilAsserted(
                         () ->
-                                assertThat(fixture.told)
+                                assertThat(fixture.reported)
                                         .hasAtLeastOneElementOfType(AlertResolved.class));
     }
 
@@ -84,7 +85,8 @@ class PatroniEngineTest {
         fixture.patroni("members/pg2", DeciderFixture.member("10.0.0.2"));
         fixture.patroni("members/pg3", DeciderFixture.member("10.0.0.3"));
         fixture.patroni("leader", "pg2");
-        Journal open = Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW);
+        Journal open =
+                Epochs.begin(fixture.journalStore, "pg1", "dead: a test", DeciderFixture.NOW);
         letsIn = true;
 
         // When
@@ -92,11 +94,11 @@ class PatroniEngineTest {
         await().until(
                         () -> {
                             engine.runRound(fixture.topology("pg1"), open);
-                            return fixture.book.openJournal().isEmpty();
+                            return fixture.journalStore.openJournal().isEmpty();
                         });
 
         // Then
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .filteredOn(RecoveryCompleted.class::isInstance)
                 .singleElement()
                 .extracting(event -> EventSummary.of(event).orElseThrow())
@@ -113,12 +115,12 @@ class PatroniEngineTest {
         // When
         engine.runRound(
                 fixture.topology("pg1"),
-                Epochs.begin(fixture.book, "pg1", "dead: a test", DeciderFixture.NOW));
+                Epochs.begin(fixture.journalStore, "pg1", "dead: a test", DeciderFixture.NOW));
 
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(fixture.told)
+                                assertThat(fixture.reported)
                                         .filteredOn(AlertOpened.class::isInstance)
                                         .singleElement()
                                         .extracting(event -> ((AlertOpened) event).text())
@@ -144,7 +146,7 @@ class PatroniEngineTest {
         return new PatroniEngine(
                 decider,
                 context,
-                fixture.book,
+                fixture.journalStore,
                 fixture.store.lease(Duration.ofHours(1)),
                 () -> nanos);
     }

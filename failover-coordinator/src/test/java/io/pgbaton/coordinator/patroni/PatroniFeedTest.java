@@ -61,8 +61,8 @@ class PatroniFeedTest {
             assertThat(shut.currentState()).isEmpty();
             assertThat(shut.accessError())
                     .hasValueSatisfying(
-                            told ->
-                                    assertThat(told)
+                            reported ->
+                                    assertThat(reported)
                                             .contains("permission denied")
                                             .endsWith("--prefix=true read /service/shop/"));
         }

@@ -87,7 +87,7 @@ class PatroniHttpTest {
         "403, Access is denied,            restapi.allowlist",
         "403, client certificate required, set spec.patroni.certificate and key"
     })
-    void shouldDistinguishAWrongLoginFromOtherAccessErrors(int status, String said, String advice)
+    void shouldDistinguishAWrongLoginFromOtherAccessErrors(int status, String output, String advice)
             throws IOException {
         // Given
         HttpServer member =
@@ -95,8 +95,8 @@ class PatroniHttpTest {
         member.createContext(
                 "/switchover",
                 exchange -> {
-                    exchange.sendResponseHeaders(status, said.length());
-                    exchange.getResponseBody().write(said.getBytes(StandardCharsets.US_ASCII));
+                    exchange.sendResponseHeaders(status, output.length());
+                    exchange.getResponseBody().write(output.getBytes(StandardCharsets.US_ASCII));
                     exchange.close();
                 });
         member.start();
@@ -113,6 +113,6 @@ class PatroniHttpTest {
         assertThat(answer)
                 .isInstanceOfSatisfying(
                         Answer.Refused.class,
-                        refused -> assertThat(refused.why()).contains(said).contains(advice));
+                        refused -> assertThat(refused.why()).contains(output).contains(advice));
     }
 }

@@ -37,16 +37,16 @@ class PatroniMaintenanceTest {
 
         // When
         keep();
-        nanos += PatroniMaintenance.PATIENCE.toNanos() - 1;
+        nanos += PatroniMaintenance.TIMEOUT.toNanos() - 1;
         keep();
-        boolean early = !fixture.told.isEmpty();
+        boolean early = !fixture.reported.isEmpty();
         nanos++;
         keep();
 
         // Then
         assertThat(early).isFalse();
-        await().until(() -> fixture.told.size() == 1);
-        assertThat(fixture.told.getFirst())
+        await().until(() -> fixture.reported.size() == 1);
+        assertThat(fixture.reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         opened -> assertThat(opened.alert()).isEqualTo("degraded"));
@@ -56,8 +56,8 @@ class PatroniMaintenanceTest {
         keep();
 
         // Then
-        await().until(() -> fixture.told.size() == 2);
-        assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
+        await().until(() -> fixture.reported.size() == 2);
+        assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
     /** Patroni briefly has no synchronous standby after each failover or switchover. */
@@ -68,15 +68,15 @@ class PatroniMaintenanceTest {
         keep();
 
         // When
-        nanos += PatroniMaintenance.PATIENCE.toNanos();
+        nanos += PatroniMaintenance.TIMEOUT.toNanos();
         epoch++;
         keep();
         Alert.ofCluster(context, AlertKind.KAFKA_AWAY)
                 .raise(Severity.WARNING, "alerts are stored in order");
 
         // Then
-        await().until(() -> !fixture.told.isEmpty());
-        assertThat(((AlertOpened) fixture.told.getFirst()).alert()).isEqualTo("kafka-away");
+        await().until(() -> !fixture.reported.isEmpty());
+        assertThat(((AlertOpened) fixture.reported.getFirst()).alert()).isEqualTo("kafka-away");
     }
 
     /** In strict mode writes wait, so no acknowledged commit exists only on the primary. */
@@ -87,12 +87,12 @@ class PatroniMaintenanceTest {
 
         // When
         keep();
-        nanos += PatroniMaintenance.PATIENCE.toNanos();
+        nanos += PatroniMaintenance.TIMEOUT.toNanos();
         keep();
 
         // Then
         assertThat(fixture.store.list("/pgbaton/v1/alerts/").entries()).isEmpty();
-        assertThat(fixture.book.topology().orElseThrow().rule().n()).isEqualTo(1);
+        assertThat(fixture.journalStore.topology().orElseThrow().rule().n()).isEqualTo(1);
     }
 
     private void config(String config) {
@@ -119,7 +119,7 @@ class PatroniMaintenanceTest {
     private PatroniMaintenance maintenance() {
         return new PatroniMaintenance(
                 context,
-                fixture.book,
+                fixture.journalStore,
                 new MisroutedPoolAlert(() -> fixture.store, context, () -> nanos),
                 new PatroniReadiness(context, new SilentApi(), () -> nanos),
                 () -> nanos);

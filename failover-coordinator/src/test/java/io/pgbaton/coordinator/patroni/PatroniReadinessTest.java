@@ -29,16 +29,16 @@ class PatroniReadinessTest {
 
         // When
         look();
-        nanos += PatroniReadiness.LASTING.toNanos() - 1;
+        nanos += PatroniReadiness.MIN_DURATION.toNanos() - 1;
         look();
-        boolean early = !fixture.told.isEmpty();
+        boolean early = !fixture.reported.isEmpty();
         nanos++;
         look();
 
         // Then
         assertThat(early).isFalse();
-        await().untilAsserted(() -> assertThat(fixture.told).hasSize(1));
-        assertThat(fixture.told.getFirst())
+        await().untilAsserted(() -> assertThat(fixture.reported).hasSize(1));
+        assertThat(fixture.reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         opened -> {
@@ -53,7 +53,7 @@ class PatroniReadinessTest {
         // Then
         await().untilAsserted(
                         () ->
-                                assertThat(fixture.told)
+                                assertThat(fixture.reported)
                                         .hasSize(2)
                                         .last()
                                         .isInstanceOf(AlertResolved.class));

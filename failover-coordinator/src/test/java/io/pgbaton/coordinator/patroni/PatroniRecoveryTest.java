@@ -40,8 +40,9 @@ class PatroniRecoveryTest {
 
     private final MemoryStore store = new MemoryStore();
     private final PatroniKeys patroni = new PatroniKeys();
-    private final JournalStore book = book();
-    private final Journal open = Epochs.begin(book, "pg1", "dead: refused", PatroniKeys.NOON);
+    private final JournalStore journalStore = book();
+    private final Journal open =
+            Epochs.begin(journalStore, "pg1", "dead: refused", PatroniKeys.NOON);
 
     @Test
     void shouldSealALeaderThatAcceptsWritesOnANewTimeline() {
@@ -52,7 +53,7 @@ class PatroniRecoveryTest {
         Found found = look();
 
         // Then
-        Topology sealed = book.topology().orElseThrow();
+        Topology sealed = journalStore.topology().orElseThrow();
         assertThat(found).isEqualTo(new Found.Leader(sealed));
         assertThat(sealed.primary()).isEqualTo("pg2");
         assertThat(sealed.timeline()).isEqualTo(4);
@@ -94,7 +95,7 @@ class PatroniRecoveryTest {
 
         // Then
         assertThat(found).isInstanceOf(Found.Leader.class);
-        assertThat(book.topology().orElseThrow().rule())
+        assertThat(journalStore.topology().orElseThrow().rule())
                 .isEqualTo(new QuorumRule(open.epoch(), "pg2", new TreeSet<>(List.of("pg1")), 0));
     }
 
@@ -121,7 +122,7 @@ class PatroniRecoveryTest {
                         CLOCK);
         PatroniFeed feed = new PatroniFeed(store, new Patroni("orders", "/service"), () -> {});
         WriteProof proof = new WriteProof(dialer, new ClusterSpec.Role("m", Path.of("/nowhere/m")));
-        return new PatroniRecovery(context, book, feed, proof)
+        return new PatroniRecovery(context, journalStore, feed, proof)
                 .awaitLeaderAndSeal(
                         open,
                         PatroniKeys.topology(),

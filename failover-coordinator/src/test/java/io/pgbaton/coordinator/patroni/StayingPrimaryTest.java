@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class StayingPrimaryTest {
 
-    private static final Instant SOON = NOON.plusSeconds(1);
+    private static final Instant TIMEOUT = NOON.plusSeconds(1);
     private static final Instant LATER = NOON.plus(StayingPrimary.NOTICE);
 
     private final PatroniKeys patroni = new PatroniKeys();
@@ -20,13 +20,13 @@ class StayingPrimaryTest {
     @Test
     void shouldResumeClientsAfterAFalseAlarm() {
         // When, Then
-        assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Healthy(), SOON)).isTrue();
+        assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Healthy(), TIMEOUT)).isTrue();
     }
 
     @Test
     void shouldNotResumeClientsWhileThePrimaryIsDown() {
         // When, Then
-        assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Dead(), SOON)).isFalse();
+        assertThat(serves(journal(Journal.Kind.FAILOVER), new Verdict.Dead(), TIMEOUT)).isFalse();
     }
 
     /** A previous decider may have sent a switchover request that Patroni has not yet recorded. */
@@ -36,7 +36,7 @@ class StayingPrimaryTest {
         Journal open = journal(Journal.Kind.SWITCHOVER);
 
         // When, Then
-        assertThat(serves(open, new Verdict.Healthy(), SOON)).isFalse();
+        assertThat(serves(open, new Verdict.Healthy(), TIMEOUT)).isFalse();
         assertThat(serves(open, new Verdict.Healthy(), LATER)).isTrue();
     }
 
@@ -48,7 +48,7 @@ class StayingPrimaryTest {
                         .withStep(new Journal.Step(Journal.GIVEN_UP, NOON, 0, "refused"));
 
         // When, Then
-        assertThat(serves(refused, new Verdict.Healthy(), SOON)).isTrue();
+        assertThat(serves(refused, new Verdict.Healthy(), TIMEOUT)).isTrue();
     }
 
     @Test

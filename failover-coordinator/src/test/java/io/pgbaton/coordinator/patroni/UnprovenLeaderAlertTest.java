@@ -22,13 +22,13 @@ class UnprovenLeaderAlertTest {
         alert.recordUnproven("nobody has the key", false);
 
         // When
-        pass(UnprovenLeaderAlert.PATIENCE);
+        pass(UnprovenLeaderAlert.TIMEOUT);
         alert.recordUnproven("pg2 does not answer", false);
         alert.recordUnproven("pg2 does not answer", false);
 
         // Then
         told(1);
-        assertThat(fixture.told.getFirst())
+        assertThat(fixture.reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         opened -> {
@@ -51,23 +51,23 @@ class UnprovenLeaderAlertTest {
     void shouldCountFromTheLastVerifiedLeader() {
         // Given
         alert.recordUnproven("nobody has the key", false);
-        pass(UnprovenLeaderAlert.PATIENCE);
+        pass(UnprovenLeaderAlert.TIMEOUT);
         alert.clear();
 
         // When
         alert.recordUnproven("nobody has the key", false);
-        pass(UnprovenLeaderAlert.PATIENCE.minusNanos(1));
+        pass(UnprovenLeaderAlert.TIMEOUT.minusNanos(1));
         alert.recordUnproven("nobody has the key", false);
 
         // Then
-        assertThat(fixture.told).isEmpty();
+        assertThat(fixture.reported).isEmpty();
     }
 
     @Test
     void shouldResolveAnAlertThatAPreviousDeciderRaised() {
         // Given
         alert.recordUnproven("nobody has the key", false);
-        pass(UnprovenLeaderAlert.PATIENCE);
+        pass(UnprovenLeaderAlert.TIMEOUT);
         alert.recordUnproven("nobody has the key", false);
         told(1);
 
@@ -76,11 +76,11 @@ class UnprovenLeaderAlertTest {
 
         // Then
         told(2);
-        assertThat(fixture.told.getLast()).isInstanceOf(AlertResolved.class);
+        assertThat(fixture.reported.getLast()).isInstanceOf(AlertResolved.class);
     }
 
     private void told(int events) {
-        await().untilAsserted(() -> assertThat(fixture.told).hasSize(events));
+        await().untilAsserted(() -> assertThat(fixture.reported).hasSize(events));
     }
 
     private void pass(Duration time) {

@@ -41,13 +41,13 @@ class ReadinessWatchTest {
     void shouldAlertOnAProblemThatIsFoundTwice() {
         // When
         watch.check(MINE, "pg1");
-        boolean early = !fixture.told.isEmpty();
+        boolean early = !fixture.reported.isEmpty();
         watch.check(MINE, "pg1");
 
         // Then
         assertThat(early).isFalse();
-        await().untilAsserted(() -> assertThat(fixture.told).hasSize(1));
-        assertThat(fixture.told.getFirst())
+        await().untilAsserted(() -> assertThat(fixture.reported).hasSize(1));
+        assertThat(fixture.reported.getFirst())
                 .isInstanceOfSatisfying(
                         AlertOpened.class,
                         opened -> {

@@ -16,7 +16,8 @@ class RehearsalTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final Rehearsal rehearsal =
-            new Rehearsal(fixture.context, new Promise(Epoch.FIRST, fixture.book.token()), "r1");
+            new Rehearsal(
+                    fixture.context, new Promise(Epoch.FIRST, fixture.journalStore.token()), "r1");
 
     /** I12: the rehearsal neither raises nor lowers the node's promise. */
     @Test

@@ -57,7 +57,7 @@ class SuspendedChecksTest {
     }
 
     private boolean isCheckMade() {
-        readiness.check(new Promise(new Epoch(4), fixture.book.token()), "pg1");
+        readiness.check(new Promise(new Epoch(4), fixture.journalStore.token()), "pg1");
         return !readiness.due();
     }
 }

@@ -116,14 +116,14 @@ class EmptyNamesTest {
         RecoveryFixture alone =
                 new RecoveryFixture(
                         "  durability: { synchronousStandbys: 1, whenShort: degrade }\n");
-        Topology adopted = alone.book.topology().orElseThrow();
-        alone.book.write(adopted.withRule(rule(adopted, "r2"), "r3 is gone"));
+        Topology adopted = alone.journalStore.topology().orElseThrow();
+        alone.journalStore.write(adopted.withRule(rule(adopted, "r2"), "r3 is gone"));
         RecordingDialer dialer = new RecordingDialer(alone.nodes, alone.store);
         dialer.refuse("r3");
 
         // When
         Outcome outcome =
-                new Recovery(alone.context(dialer), alone.book).begin("r1", "dead: a test");
+                new Recovery(alone.context(dialer), alone.journalStore).begin("r1", "dead: a test");
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
@@ -136,7 +136,7 @@ class EmptyNamesTest {
                             assertThat(s.phase()).isEqualTo(RecoveryPhase.PROMOTING);
                             assertThat(journaled(s).n()).isZero();
                         });
-        assertThat(alone.book.topology().orElseThrow().rule().n()).isZero();
+        assertThat(alone.journalStore.topology().orElseThrow().rule().n()).isZero();
     }
 
     private static QuorumRule journaled(RecordingDialer.Statement statement) {
@@ -154,7 +154,7 @@ class EmptyNamesTest {
     }
 
     private void degraded() {
-        fixture.book.write(recorded().withRule(none, "degraded"));
+        fixture.journalStore.write(recorded().withRule(none, "degraded"));
         primary.names("");
     }
 

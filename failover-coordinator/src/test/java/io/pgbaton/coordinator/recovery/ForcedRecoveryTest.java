@@ -47,7 +47,7 @@ class ForcedRecoveryTest {
     @Test
     void shouldNotPromoteWithoutAForcedFailoverRequest() {
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).begin("r1", "dead");
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead");
 
         // Then
         assertThat(veto(outcome)).isEqualTo(Veto.TOO_FEW_REVOKED);
@@ -62,7 +62,7 @@ class ForcedRecoveryTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
         assertThat(fixture.r2.standby).isFalse();
-        assertThat(fixture.book.requests().failover().orElseThrow().runsIn(new Epoch(2))).isTrue();
+        assertThat(fixture.journalStore.requests().failover().orElseThrow().runsIn(new Epoch(2))).isTrue();
         assertThat(record(2).journal())
                 .satisfies(
                         journal ->
@@ -70,7 +70,7 @@ class ForcedRecoveryTest {
                                         .isEqualTo(
                                                 "forced by ann, accepting the loss of commits that exist only on r3: it"
                                                         + " burns"));
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .hasAtLeastOneElementOfType(RecoveryStarted.class)
                 .filteredOn(RecoveryStarted.class::isInstance)
                 .first()
@@ -96,16 +96,16 @@ class ForcedRecoveryTest {
     @Test
     void shouldNotApplyAWaiverToAnotherEpoch() {
         // Given
-        fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
-        Journal begun = fixture.book.openJournal().orElseThrow();
+        fixture.journalStore.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
+        Journal begun = fixture.journalStore.openJournal().orElseThrow();
         QuorumRule rule = new QuorumRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/2FFFFF0"));
         Journal open =
-                fixture.book.write(
+                fixture.journalStore.write(
                         begun.withCandidate(new Journal.Candidate("r3", rule, fork), Map.of()));
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).abandon(open, "a test");
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).abandon(open, "a test");
 
         // Then
         assertThat(veto(outcome)).isEqualTo(Veto.TOO_FEW_REVOKED);
@@ -114,22 +114,22 @@ class ForcedRecoveryTest {
     @Test
     void shouldContinueInTheOpenEpochIfNoCandidateWasChosen() {
         // Given
-        new Recovery(fixture.context, fixture.book).begin("r1", "dead");
-        Journal open = fixture.book.openJournal().orElseThrow();
+        new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead");
+        Journal open = fixture.journalStore.openJournal().orElseThrow();
 
         // When
         Outcome outcome = ordered(order("r3"), open);
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
-        assertThat(fixture.book.topology().orElseThrow().epoch()).isEqualTo(open.epoch());
+        assertThat(fixture.journalStore.topology().orElseThrow().epoch()).isEqualTo(open.epoch());
         assertThat(Objects.requireNonNull(record(2).journal()).steps())
                 .anySatisfy(
                         step -> {
                             assertThat(step.name()).isEqualTo("ordered");
                             assertThat(step.detail()).contains("forced by ann");
                         });
-        assertThat(fixture.told)
+        assertThat(fixture.reported)
                 .filteredOn(RecoveryAdvanced.class::isInstance)
                 .anySatisfy(
                         event ->
@@ -148,9 +148,9 @@ class ForcedRecoveryTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
-        assertThat(fixture.book.topology().orElseThrow().epoch()).isEqualTo(new Epoch(3));
+        assertThat(fixture.journalStore.topology().orElseThrow().epoch()).isEqualTo(new Epoch(3));
         assertThat(record(2).outcome()).isEqualTo(EpochRecord.Outcome.ABANDONED);
-        assertThat(fixture.told).hasAtLeastOneElementOfType(RecoveryAborted.class);
+        assertThat(fixture.reported).hasAtLeastOneElementOfType(RecoveryAborted.class);
     }
 
     /**
@@ -159,10 +159,10 @@ class ForcedRecoveryTest {
      * position is read. Those commits would be lost, or no node could be promoted.
      */
     @Test
-    void shouldRunTheFenceCommandOnlyIfNoEpochWasOpen(@TempDir Path folder) {
+    void shouldRunTheFenceCommandOnlyIfNoEpochWasOpen(@TempDir Path directory) {
         // Given
-        RecoveryFixture replacing = fencing(folder.resolve("replacing"));
-        RecoveryFixture first = fencing(folder.resolve("first"));
+        RecoveryFixture replacing = fencing(directory.resolve("replacing"));
+        RecoveryFixture first = fencing(directory.resolve("first"));
         Journal open = withR3Chosen(replacing);
 
         // When
@@ -173,32 +173,32 @@ class ForcedRecoveryTest {
         assertThat(List.of(replaced, begun)).hasOnlyElementsOfType(Outcome.Sealed.class);
         // A recovery does not wait for the command. Once the later command has finished, an earlier
         // one would have finished too.
-        await().until(() -> Files.exists(folder.resolve("first-r1")));
-        assertThat(folder.resolve("replacing-r1")).doesNotExist();
+        await().until(() -> Files.exists(directory.resolve("first-r1")));
+        assertThat(directory.resolve("replacing-r1")).doesNotExist();
     }
 
     /** If the decider dies, its successor continues the forced failover under the same request. */
     @Test
     void shouldBeContinuedByTheNextDecider() {
         // Given
-        fixture.book.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
-        Journal open = fixture.book.openJournal().orElseThrow();
+        fixture.journalStore.succession().begin(order("r3"), FOUND, RecoveryFixture.NOW);
+        Journal open = fixture.journalStore.openJournal().orElseThrow();
         assertThat(open.phase()).isEqualTo(RecoveryPhase.REVOKING);
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
     }
 
-    private Outcome ordered(ForcedFailoverRequest order, @Nullable Journal open) {
-        return ordered(fixture, order, open);
+    private Outcome ordered(ForcedFailoverRequest request, @Nullable Journal open) {
+        return ordered(fixture, request, open);
     }
 
     private static Outcome ordered(
-            RecoveryFixture fixture, ForcedFailoverRequest order, @Nullable Journal open) {
-        return new Recovery(fixture.context, fixture.book).forcedFailover(order, FOUND, open);
+            RecoveryFixture fixture, ForcedFailoverRequest request, @Nullable Journal open) {
+        return new Recovery(fixture.context, fixture.journalStore).forcedFailover(request, FOUND, open);
     }
 
     /**
@@ -215,10 +215,10 @@ class ForcedRecoveryTest {
 
     /** Opens epoch 2 with r3 as its candidate, and returns its journal. */
     private static Journal withR3Chosen(RecoveryFixture fixture) {
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r3", new TreeSet<>(List.of("r2")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
-        return fixture.book.write(
+        return fixture.journalStore.write(
                 begun.withCandidate(new Journal.Candidate("r3", rule, fork), Map.of()));
     }
 
@@ -229,7 +229,7 @@ class ForcedRecoveryTest {
     }
 
     private EpochRecord record(int epoch) {
-        return fixture.book.epochs().stream()
+        return fixture.journalStore.epochs().stream()
                 .filter(e -> e.epoch().equals(new Epoch(epoch)))
                 .findFirst()
                 .orElseThrow();

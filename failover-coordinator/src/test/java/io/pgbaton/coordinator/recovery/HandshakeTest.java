@@ -26,7 +26,7 @@ class HandshakeTest {
             new NodeAccess(
                     dialer,
                     fixture.spec,
-                    new Promise(new Epoch(2), fixture.book.token()),
+                    new Promise(new Epoch(2), fixture.journalStore.token()),
                     step -> {},
                     new Timing(
                             Duration.ofSeconds(3),

@@ -29,7 +29,7 @@ class HeldReplayTest {
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final RecordingDialer dialer = new RecordingDialer(fixture.nodes, fixture.store);
     private final NodeAccess access =
-            fixture.context(dialer).access(new Promise(new Epoch(2), fixture.book.token()));
+            fixture.context(dialer).access(new Promise(new Epoch(2), fixture.journalStore.token()));
 
     @BeforeEach
     void pausedByAnOperator() {
@@ -117,13 +117,13 @@ class HeldReplayTest {
                         s.is("r3", "as receiving")
                                 ? new Rows(List.of("receiving"), List.of(List.of("f")))
                                 : null);
-        WalHistory line =
+        WalHistory history =
                 new WalHistory(
                         List.of(new Marker(Epoch.FIRST, "r1", Lsn.parse("0/2000000"))),
                         new TimelineHistory(
                                 2, List.of(new TimelineHistory.Switch(1, Lsn.parse(fork)))),
                         Lsn.parse(fork));
         QuorumRule rule = new QuorumRule(new Epoch(2), "r2", new TreeSet<>(List.of("r1")), 1);
-        return new Followers(access, rule, Lineage.of(line), Map.of());
+        return new Followers(access, rule, Lineage.of(history), Map.of());
     }
 }

@@ -40,7 +40,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome)
@@ -64,7 +64,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome)
@@ -76,7 +76,7 @@ class PromoteAndSealTest {
                                     .contains("was chosen with WAL up to 0/3000000");
                         });
         assertThat(fixture.r2.standby).isTrue();
-        assertThat(fixture.book.openJournal()).isPresent();
+        assertThat(fixture.journalStore.openJournal()).isPresent();
     }
 
     @Test
@@ -86,7 +86,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
@@ -106,14 +106,14 @@ class PromoteAndSealTest {
         dialer.instead(
                 s -> {
                     if (s.is("r2", "alter system set synchronous_standby_names")) {
-                        fixture.book.openJournal().map(Journal::phase).ifPresent(phases::add);
+                        fixture.journalStore.openJournal().map(Journal::phase).ifPresent(phases::add);
                     }
                     return null;
                 });
         Journal open = promoting();
 
         // When
-        new Recovery(fixture.context(dialer), fixture.book).resume(open);
+        new Recovery(fixture.context(dialer), fixture.journalStore).resume(open);
 
         // Then
         assertThat(phases).containsExactly(RecoveryPhase.SEALING);
@@ -136,7 +136,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        Outcome outcome = new Recovery(fixture.context(dialer), fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context(dialer), fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
@@ -151,7 +151,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).resume(open);
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(outcome)
@@ -179,7 +179,7 @@ class PromoteAndSealTest {
         Journal open = promoting();
 
         // When
-        new Recovery(fixture.context, fixture.book).resume(open);
+        new Recovery(fixture.context, fixture.journalStore).resume(open);
 
         // Then
         assertThat(fixture.r2.standby).isFalse();
@@ -195,12 +195,12 @@ class PromoteAndSealTest {
     }
 
     private Journal promoting() {
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead: a test", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/2FFFFF0"));
         Journal chosen =
-                fixture.book.write(
+                fixture.journalStore.write(
                         begun.withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
-        return fixture.book.write(chosen);
+        return fixture.journalStore.write(chosen);
     }
 }

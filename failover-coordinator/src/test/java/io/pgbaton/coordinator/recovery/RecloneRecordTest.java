@@ -29,10 +29,10 @@ class RecloneRecordTest {
     void shouldListACandidateWhosePromotionIsAbandoned() {
         // Given
         Journal promoting = chosen();
-        fixture.book.write(promoting);
+        fixture.journalStore.write(promoting);
 
         // When
-        new Recovery(fixture.context(new FakeNodes()), fixture.book)
+        new Recovery(fixture.context(new FakeNodes()), fixture.journalStore)
                 .abandon(promoting, "r2 is lost");
 
         // Then
@@ -43,13 +43,13 @@ class RecloneRecordTest {
     @Test
     void shouldNotListTheCandidateOnceItIsTheSealedPrimary() {
         // Given
-        Journal promoting = fixture.book.write(chosen());
+        Journal promoting = fixture.journalStore.write(chosen());
 
         // When
-        new Recovery(fixture.context, fixture.book).abandon(promoting, "r2 was slow");
+        new Recovery(fixture.context, fixture.journalStore).abandon(promoting, "r2 was slow");
 
         // Then
-        assertThat(fixture.book.topology().orElseThrow().primary()).isEqualTo("r2");
+        assertThat(fixture.journalStore.topology().orElseThrow().primary()).isEqualTo("r2");
         assertThat(record(two).outcome()).isEqualTo(EpochRecord.Outcome.ABANDONED);
         assertThat(record(two).toReclone()).isEmpty();
     }
@@ -57,19 +57,19 @@ class RecloneRecordTest {
     @Test
     void shouldStayListedUntilTheNodeIsOnTheHistoryOfALaterSealedEpoch() {
         // Given
-        Journal promoting = fixture.book.write(chosen());
-        fixture.book
+        Journal promoting = fixture.journalStore.write(chosen());
+        fixture.journalStore
                 .succession()
                 .abandonAndBegin(promoting, RecoveryFixture.NOW, List.of("r2", "r3"));
         QuorumRule rule = record(two).rule();
 
         // When
-        fixture.book.removeFromRecloneLists("r2");
+        fixture.journalStore.removeFromRecloneLists("r2");
         List<String> beforeTheSeal = record(two).toReclone();
-        fixture.book.write(sealed(3));
+        fixture.journalStore.write(sealed(3));
         List<String> afterTheSeal = record(two).toReclone();
-        fixture.book.removeFromRecloneLists("r2");
-        fixture.book.removeFromRecloneLists("r1");
+        fixture.journalStore.removeFromRecloneLists("r2");
+        fixture.journalStore.removeFromRecloneLists("r1");
 
         // Then
         assertThat(beforeTheSeal).containsExactly("r2", "r3");
@@ -86,15 +86,15 @@ class RecloneRecordTest {
     @Test
     void shouldKeepADivergedNodeListedAcrossTheSealUntilItFollows() {
         // Given
-        Journal journal = fixture.book.write(chosen());
-        fixture.book.markForReclone(two, List.of("r3"));
-        journal = fixture.book.write(journal.withPhase(RecoveryPhase.SEALING));
+        Journal journal = fixture.journalStore.write(chosen());
+        fixture.journalStore.markForReclone(two, List.of("r3"));
+        journal = fixture.journalStore.write(journal.withPhase(RecoveryPhase.SEALING));
 
         // When
-        fixture.book.seal(
+        fixture.journalStore.seal(
                 sealed(2), journal.withPhase(RecoveryPhase.DONE), EpochRecord.Outcome.SEALED, null);
         List<String> afterTheSeal = record(two).toReclone();
-        fixture.book.removeFromRecloneLists("r3");
+        fixture.journalStore.removeFromRecloneLists("r3");
 
         // Then
         assertThat(afterTheSeal).containsExactly("r3");
@@ -108,12 +108,12 @@ class RecloneRecordTest {
     @Test
     void shouldCountTheRuleOfAReadoptedPrimary() {
         // Given
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(two, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
 
         // When
-        Journal readopting = fixture.book.readopt(begun, rule);
-        fixture.book.succession().abandonAndBegin(readopting, RecoveryFixture.NOW, List.of());
+        Journal readopting = fixture.journalStore.readopt(begun, rule);
+        fixture.journalStore.succession().abandonAndBegin(readopting, RecoveryFixture.NOW, List.of());
 
         // Then
         assertThat(readopting.phase()).isEqualTo(RecoveryPhase.READOPTING);
@@ -122,7 +122,7 @@ class RecloneRecordTest {
     }
 
     private Journal chosen() {
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         return begun.withCandidate(
                 new Journal.Candidate("r2", rule, new Fork(1, Lsn.parse("0/3000000"), null)),
@@ -135,7 +135,7 @@ class RecloneRecordTest {
     }
 
     private EpochRecord record(Epoch epoch) {
-        return fixture.book.epochs().stream()
+        return fixture.journalStore.epochs().stream()
                 .filter(record -> record.epoch().equals(epoch))
                 .findFirst()
                 .orElseThrow();

@@ -44,12 +44,12 @@ public final class RecoveryFixture {
     public final FakeNodes nodes = new FakeNodes();
     public final FakeNodes.Node r2 = nodes.add("r2");
     public final FakeNodes.Node r3 = nodes.add("r3");
-    public final List<Event> told = new CopyOnWriteArrayList<>();
+    public final List<Event> reported = new CopyOnWriteArrayList<>();
     public final MemoryStore store = new MemoryStore();
     public final QuorumRule rule =
             new QuorumRule(Epoch.FIRST, "r1", new TreeSet<>(List.of("r2", "r3")), 1);
     final ClusterSpec spec;
-    public final JournalStore book;
+    public final JournalStore journalStore;
     public final RecoveryContext context;
 
     public RecoveryFixture() {
@@ -59,9 +59,9 @@ public final class RecoveryFixture {
     /** Creates the fixture, with additional lines in the cluster file's {@code spec}. */
     public RecoveryFixture(String more) {
         spec = ClusterFiles.orders("r%d", "r%d.invalid", more);
-        book = elected(store);
+        journalStore = elected(store);
         context = context(nodes);
-        book.adopt(new Topology(Epoch.FIRST, "r1", rule, null, 1, NOW, "adopted"));
+        journalStore.adopt(new Topology(Epoch.FIRST, "r1", rule, null, 1, NOW, "adopted"));
     }
 
     /**
@@ -70,11 +70,11 @@ public final class RecoveryFixture {
     public static JournalStore elected(MemoryStore store) {
         store.delete(Key.decider("orders"));
         long token = store.put(Key.decider("orders"), new Member("d1", "d1:8082", NOW)).revision();
-        JournalStore book =
+        JournalStore journalStore =
                 new JournalStore(
                         store, "orders", new LeaderGuard(Key.decider("orders"), token), step -> {});
-        book.load();
-        return book;
+        journalStore.load();
+        return journalStore;
     }
 
     /** Returns a recovery context that uses this dialer. */
@@ -85,6 +85,6 @@ public final class RecoveryFixture {
     /** Returns a recovery context that uses this dialer and this lease check. */
     RecoveryContext context(NodeDialer dialer, StepGuard guard) {
         return new RecoveryContext(
-                spec, dialer, guard, timing, told::add, Clock.fixed(NOW, ZoneOffset.UTC));
+                spec, dialer, guard, timing, reported::add, Clock.fixed(NOW, ZoneOffset.UTC));
     }
 }

@@ -103,7 +103,7 @@ class RecoveryOrderTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
         assertThat(dialer.sentTo("r2")).anyMatch(sql -> sql.startsWith("insert"));
-        assertThat(fixture.book.topology().orElseThrow().epoch()).isEqualTo(Epoch.FIRST);
+        assertThat(fixture.journalStore.topology().orElseThrow().epoch()).isEqualTo(Epoch.FIRST);
     }
 
     @Test
@@ -145,17 +145,17 @@ class RecoveryOrderTest {
     @Test
     void I10_shouldContinueWithTheJournaledCandidateEvenIfAnotherIsNowAhead() {
         // Given
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead: a test", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
         Journal chosen =
-                fixture.book.write(
+                fixture.journalStore.write(
                         begun.withCandidate(new Journal.Candidate("r2", rule, fork), Map.of()));
         fixture.r3.received = "0/3000100";
         fixture.r3.replayed = "0/3000100";
 
         // When
-        new Recovery(fixture.context(dialer), fixture.book).resume(chosen);
+        new Recovery(fixture.context(dialer), fixture.journalStore).resume(chosen);
 
         // Then
         assertThat(fixture.r2.standby).isFalse();
@@ -220,7 +220,7 @@ class RecoveryOrderTest {
         failOver();
 
         // Then
-        String promise = new Promise(Epoch.FIRST.next(), fixture.book.token()).toString();
+        String promise = new Promise(Epoch.FIRST.next(), fixture.journalStore.token()).toString();
         for (FakeNodes.Node node : List.of(fixture.r2, fixture.r3)) {
             assertThat(node.altered.getFirst())
                     .isEqualTo("alter system set pgbaton.promised = '" + promise + "'");
@@ -306,6 +306,6 @@ class RecoveryOrderTest {
     }
 
     private Outcome failOver() {
-        return new Recovery(fixture.context(dialer), fixture.book).begin("r1", "dead: a test");
+        return new Recovery(fixture.context(dialer), fixture.journalStore).begin("r1", "dead: a test");
     }
 }

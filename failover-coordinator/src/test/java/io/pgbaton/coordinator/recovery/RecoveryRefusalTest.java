@@ -41,7 +41,7 @@ class RecoveryRefusalTest {
                 };
 
         // When
-        var failover = new Recovery(fixture.context(dialer, guard), fixture.book);
+        var failover = new Recovery(fixture.context(dialer, guard), fixture.journalStore);
 
         // Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class).isThrownBy(() -> begin(failover));
@@ -62,7 +62,7 @@ class RecoveryRefusalTest {
                 });
 
         // When
-        var failover = new Recovery(fixture.context(dialer), fixture.book);
+        var failover = new Recovery(fixture.context(dialer), fixture.journalStore);
 
         // Then
         assertThatExceptionOfType(StepGuard.LeadershipLost.class).isThrownBy(() -> begin(failover));
@@ -159,7 +159,7 @@ class RecoveryRefusalTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
-        assertThat(fixture.book.topology().orElseThrow().primary()).isEqualTo("r1");
+        assertThat(fixture.journalStore.topology().orElseThrow().primary()).isEqualTo("r1");
         assertThat(r1.fenced() || r1.readOnly()).isFalse();
         assertThat(r1.node.files)
                 .containsEntry("synchronous_standby_names", fixture.rule.standbyNames().value());
@@ -175,7 +175,7 @@ class RecoveryRefusalTest {
         failOver(dialer);
 
         // Then
-        assertThat(fixture.book.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(fixture.journalStore.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
     }
 
     @Test
@@ -194,8 +194,8 @@ class RecoveryRefusalTest {
 
         // When
         Outcome outcome =
-                new Recovery(fixture.context(dialer), fixture.book)
-                        .resume(fixture.book.openJournal().orElseThrow());
+                new Recovery(fixture.context(dialer), fixture.journalStore)
+                        .resume(fixture.journalStore.openJournal().orElseThrow());
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
@@ -213,7 +213,7 @@ class RecoveryRefusalTest {
     }
 
     private Outcome failOver(NodeDialer nodes) {
-        return begin(new Recovery(fixture.context(nodes), fixture.book));
+        return begin(new Recovery(fixture.context(nodes), fixture.journalStore));
     }
 
     private static Outcome begin(Recovery recovery) {

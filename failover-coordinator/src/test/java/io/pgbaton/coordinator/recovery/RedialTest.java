@@ -13,7 +13,7 @@ class RedialTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
     private final NodeAccess access =
-            fixture.context.access(new Promise(Epoch.FIRST, fixture.book.token()));
+            fixture.context.access(new Promise(Epoch.FIRST, fixture.journalStore.token()));
     private final Redial redial = new Redial(access);
     private final String conninfo = Conninfo.of(fixture.context.spec(), "r2", "r1");
 

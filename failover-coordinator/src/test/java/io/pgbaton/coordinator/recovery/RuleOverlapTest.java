@@ -28,8 +28,8 @@ class RuleOverlapTest {
     private final RecordingDialer dialer = new RecordingDialer(r1, fixture.store);
     private final RuleChange change =
             new RuleChange(
-                    fixture.context(dialer).access(new Promise(Epoch.FIRST, fixture.book.token())),
-                    fixture.book);
+                    fixture.context(dialer).access(new Promise(Epoch.FIRST, fixture.journalStore.token())),
+                    fixture.journalStore);
 
     @ParameterizedTest
     @CsvSource({"1, 2", "2, 1"})
@@ -40,10 +40,10 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "t");
 
         // When
-        boolean inForce = change.changeTo(topology, rule(n), "a test");
+        boolean current = change.changeTo(topology, rule(n), "a test");
 
         // Then
-        assertThat(inForce).isTrue();
+        assertThat(current).isTrue();
         assertThat(dialer.seen())
                 .filteredOn(s -> s.sql().startsWith(NAMES) || s.sql().contains("flush_lsn"))
                 .hasSizeGreaterThanOrEqualTo(2)
@@ -51,7 +51,7 @@ class RuleOverlapTest {
                         s ->
                                 assertThat(s.topology().rules())
                                         .containsExactly(rule(before), rule(n)));
-        assertThat(fixture.book.topology().orElseThrow().rules()).containsExactly(rule(n));
+        assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(n));
     }
 
     /**
@@ -65,11 +65,11 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "f");
 
         // When
-        boolean inForce = change.changeTo(topology, rule(2), "a test");
+        boolean current = change.changeTo(topology, rule(2), "a test");
 
         // Then
-        assertThat(inForce).isFalse();
-        assertThat(fixture.book.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
+        assertThat(current).isFalse();
+        assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
     }
 
     @Test
@@ -86,17 +86,17 @@ class RuleOverlapTest {
         dialer.answer("r1", CONFIRMED, "t");
 
         // When
-        boolean inForce = change.changeTo(topology, rule(2), "a test");
+        boolean current = change.changeTo(topology, rule(2), "a test");
 
         // Then
-        assertThat(inForce).isFalse();
-        assertThat(fixture.book.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
+        assertThat(current).isFalse();
+        assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
     }
 
     private Topology standing(int n) {
         Topology topology =
                 new Topology(Epoch.FIRST, "r1", rule(n), null, 1, RecoveryFixture.NOW, "adopted");
-        fixture.book.write(topology);
+        fixture.journalStore.write(topology);
         return topology;
     }
 

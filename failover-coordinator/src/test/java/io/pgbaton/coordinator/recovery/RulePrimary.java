@@ -64,9 +64,9 @@ public final class RulePrimary implements NodeDialer {
 
     /** Returns the {@link RuleChange} under test, connected through this dialer. */
     public RuleChange change(NodeDialer dialer) {
-        Promise promise = new Promise(Epoch.FIRST, fixture.book.token());
+        Promise promise = new Promise(Epoch.FIRST, fixture.journalStore.token());
         return new RuleChange(
-                new NodeAccess(dialer, fixture.spec, promise, step -> {}, BRISK), fixture.book);
+                new NodeAccess(dialer, fixture.spec, promise, step -> {}, BRISK), fixture.journalStore);
     }
 
     public void names(String names) {

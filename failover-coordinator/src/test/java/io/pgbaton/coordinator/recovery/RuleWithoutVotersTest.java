@@ -97,11 +97,11 @@ class RuleWithoutVotersTest {
     }
 
     private void without() {
-        fixture.book.write(topology().withRule(none, "degraded"));
+        fixture.journalStore.write(topology().withRule(none, "degraded"));
         primary.names("");
     }
 
     private Topology topology() {
-        return fixture.book.topology().orElseThrow();
+        return fixture.journalStore.topology().orElseThrow();
     }
 }

@@ -43,7 +43,7 @@ class SavedRestoreCommandTest {
         revoke();
 
         // When
-        new Recovery(fixture.context, fixture.book).begin("r1", "dead: a test");
+        new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead: a test");
 
         // Then
         assertThat(fixture.r3.standby).isTrue();
@@ -59,7 +59,7 @@ class SavedRestoreCommandTest {
         fixture.r2.files.put("restore_command", COMMAND);
 
         // When
-        new Recovery(fixture.context, fixture.book).begin("r1", "dead: a test");
+        new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead: a test");
 
         // Then
         assertThat(fixture.r2.standby).isFalse();

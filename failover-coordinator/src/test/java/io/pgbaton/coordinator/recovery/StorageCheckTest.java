@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class StorageCheckTest {
 
     private final RecoveryFixture fixture = new RecoveryFixture();
-    private final Promise promise = new Promise(Epoch.FIRST, fixture.book.token());
+    private final Promise promise = new Promise(Epoch.FIRST, fixture.journalStore.token());
     private final StorageCheck room =
             new StorageCheck(fixture.context, promise, List.of("r1", "r2", "r3"));
 

@@ -37,7 +37,7 @@ class DisturbedSwitchoverTest {
             new Switchovers(
                     fixture.decider(pg1.fleet()),
                     context,
-                    fixture.book,
+                    fixture.journalStore,
                     new PoolPauses(fixture.store, "orders"),
                     readiness,
                     () -> nanos);
@@ -82,13 +82,13 @@ class DisturbedSwitchoverTest {
         // When, Then
         assertThat(serveAfter(9).over()).isFalse();
         assertThat(serveAfter(1)).isEqualTo(State.REFUSED);
-        assertThat(fixture.book.openJournal()).isEmpty();
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
     }
 
     @Test
     void shouldRefuseAtOnceOnHold() {
         // Given
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .hold(new Hold(Hold.Kind.OPERATOR, "bob", "racks", DeciderFixture.NOW, null));
         ask(null, false);
@@ -122,12 +122,13 @@ class DisturbedSwitchoverTest {
     }
 
     private void ask(@Nullable String to, boolean dryRun) {
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(
                         SwitchoverRequest.request(
                                 "1", "ann", to, null, dryRun, DeciderFixture.NOW));
-        readiness.check(new Promise(fixture.topology("pg1").epoch(), fixture.book.token()), "pg1");
+        readiness.check(
+                new Promise(fixture.topology("pg1").epoch(), fixture.journalStore.token()), "pg1");
     }
 
     private State serveAfter(int seconds) {
@@ -141,10 +142,14 @@ class DisturbedSwitchoverTest {
     }
 
     private SwitchoverRequest request() {
-        return fixture.book.requests().switchover().orElseThrow();
+        return fixture.journalStore.requests().switchover().orElseThrow();
     }
 
     private SwitchoverReport report() {
-        return fixture.book.requests().switchover().map(SwitchoverRequest::report).orElseThrow();
+        return fixture.journalStore
+                .requests()
+                .switchover()
+                .map(SwitchoverRequest::report)
+                .orElseThrow();
     }
 }

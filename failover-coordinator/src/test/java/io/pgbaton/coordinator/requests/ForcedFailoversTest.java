@@ -32,7 +32,7 @@ class ForcedFailoversTest {
                     fixture.decider(
                             new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty)),
                     fixture.context,
-                    fixture.book);
+                    fixture.journalStore);
 
     ForcedFailoversTest() {
         fixture.refuses("pg1");
@@ -42,7 +42,7 @@ class ForcedFailoversTest {
     @Test
     void shouldShowWhatItWouldDoAndChangeNothing() {
         // Given
-        fixture.book.requests().storeResult(look());
+        fixture.journalStore.requests().storeResult(look());
 
         // When
         Optional<Outcome> executed = serve(null);
@@ -52,13 +52,13 @@ class ForcedFailoversTest {
         assertThat(order().state()).isEqualTo(State.CHECKED);
         assertThat(found().to()).isEqualTo("pg2");
         assertThat(found().missing()).containsExactly("pg3");
-        assertThat(fixture.book.openJournal()).isEmpty();
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
     }
 
     @Test
     void shouldBeginAnEpochForTheRequest() {
         // Given
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(look().confirm("2", List.of("pg3"), DeciderFixture.NOW));
 
@@ -67,7 +67,7 @@ class ForcedFailoversTest {
 
         // Then
         assertThat(executed).isPresent();
-        Journal open = fixture.book.openJournal().orElseThrow();
+        Journal open = fixture.journalStore.openJournal().orElseThrow();
         assertThat(open.reason())
                 .isEqualTo(
                         "forced by ann, accepting the loss of commits that exist only on pg3: it burns");
@@ -78,7 +78,7 @@ class ForcedFailoversTest {
     void shouldRefuseAndReportWhatNoRequestCanOverride() {
         // Given
         fixture.answers("pg1", DeciderFixture.primary());
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(look().confirm("2", List.of("pg3"), DeciderFixture.NOW));
 
@@ -87,8 +87,8 @@ class ForcedFailoversTest {
 
         // Then
         assertThat(order().state()).isEqualTo(State.REFUSED);
-        assertThat(fixture.book.openJournal()).isEmpty();
-        assertThat(fixture.told)
+        assertThat(fixture.journalStore.openJournal()).isEmpty();
+        assertThat(fixture.reported)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         RecoveryRefused.class,
@@ -102,7 +102,7 @@ class ForcedFailoversTest {
     @Test
     void shouldNotBeginARequestThatIsNoLongerAwaited() {
         // Given
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(look().confirm("2", List.of("pg3"), DeciderFixture.NOW));
         fixture.pass(Duration.ofSeconds(61));
@@ -121,11 +121,11 @@ class ForcedFailoversTest {
     @Test
     void shouldWithdrawARequestIfThePrimaryReturnsBeforeACandidateIsChosen() {
         // Given
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(look().confirm("2", List.of("pg3"), DeciderFixture.NOW));
         serve(null);
-        Journal open = fixture.book.openJournal().orElseThrow();
+        Journal open = fixture.journalStore.openJournal().orElseThrow();
         assertThat(ordered.affectsOpenJournal(open)).isTrue();
 
         // When
@@ -149,7 +149,7 @@ class ForcedFailoversTest {
         // Given
         FailoverReport report =
                 new FailoverReport("pg1", "pg2", List.of(), List.of(), List.of(), 0L, 0L);
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(
                         look().confirm("2", List.of(), DeciderFixture.NOW)
@@ -174,7 +174,7 @@ class ForcedFailoversTest {
     }
 
     private ForcedFailoverRequest order() {
-        return fixture.book.requests().failover().orElseThrow();
+        return fixture.journalStore.requests().failover().orElseThrow();
     }
 
     private FailoverReport found() {

@@ -41,7 +41,7 @@ class PolicyHeldBackTest {
     void shouldBeBlockedByAHoldUntilItIsReleased() {
         // Given
         pg1.fixture
-                .book
+                .journalStore
                 .requests()
                 .hold(new Hold(Hold.Kind.OPERATOR, "ann", "racks", DeciderFixture.NOW, null));
 
@@ -56,7 +56,7 @@ class PolicyHeldBackTest {
                 .endsWith("but it is blocked: held by ann: racks");
 
         // When
-        pg1.fixture.book.requests().hold(null);
+        pg1.fixture.journalStore.requests().hold(null);
         pg1.look(FULL);
 
         // Then
@@ -94,7 +94,7 @@ class PolicyHeldBackTest {
                         null,
                         List.of(new SwitchoverReport.Check("room", false, "pg2: no space")));
         pg1.fixture
-                .book
+                .journalStore
                 .requests()
                 .storeResult(
                         pg1.asked()
@@ -102,7 +102,7 @@ class PolicyHeldBackTest {
                                 .endedWithoutChange(State.REFUSED, "objects", report));
 
         // When
-        pg1.fixture.pass(PolicySwitchovers.REST);
+        pg1.fixture.pass(PolicySwitchovers.MIN_INTERVAL);
         pg1.look(FULL);
 
         // Then
@@ -129,7 +129,7 @@ class PolicyHeldBackTest {
         pg1.reportForSilence(FULL);
         SwitchoverReport report = new SwitchoverReport("pg1", "pg2", List.of());
         pg1.fixture
-                .book
+                .journalStore
                 .requests()
                 .storeResult(
                         pg1.asked()

@@ -51,7 +51,7 @@ class PolicyServedTest {
 
         // Then
         assertThat(objections()).containsExactly("room");
-        assertThat(pg1.fixture.book.openJournal()).isEmpty();
+        assertThat(pg1.fixture.journalStore.openJournal()).isEmpty();
         assertThat(pg1.asked().orElseThrow().state()).isEqualTo(State.REFUSED);
     }
 
@@ -60,7 +60,7 @@ class PolicyServedTest {
         new Switchovers(
                         fixture.decider(pg1.fleet()),
                         fixture.context,
-                        fixture.book,
+                        fixture.journalStore,
                         new PoolPauses(fixture.store, "orders"),
                         new ReadinessWatch(fixture.context, () -> 0),
                         () -> 0)

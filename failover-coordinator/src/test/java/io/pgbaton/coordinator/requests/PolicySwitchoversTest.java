@@ -83,7 +83,7 @@ class PolicySwitchoversTest {
     void shouldLeaveAnOperatorsRequestAlone() {
         // Given
         pg1.fixture
-                .book
+                .journalStore
                 .requests()
                 .storeResult(
                         SwitchoverRequest.request(

@@ -50,7 +50,7 @@ class SwitchoverPreparationTest {
             new Switchovers(
                     fixture.decider(pg1.fleet()),
                     context,
-                    fixture.book,
+                    fixture.journalStore,
                     new PoolPauses(fixture.store, "orders"),
                     readiness,
                     () -> nanos);
@@ -159,7 +159,7 @@ class SwitchoverPreparationTest {
         serve();
 
         // When
-        nanos += SwitchoverCheckpoint.SLOW.toNanos();
+        nanos += SwitchoverCheckpoint.PROGRESS_DELAY.toNanos();
         serve();
         SwitchoverReport.Check waiting = check("checkpoint");
         nanos += SwitchoverCheckpoint.LIMIT.toNanos();
@@ -185,13 +185,14 @@ class SwitchoverPreparationTest {
     }
 
     private void ask(boolean dryRun, @Nullable Boolean force) {
-        fixture.book
+        fixture.journalStore
                 .requests()
                 .storeResult(
                         SwitchoverRequest.request(
                                         "1", "ann", "pg2", null, dryRun, DeciderFixture.NOW)
                                 .withForce(force));
-        readiness.check(new Promise(fixture.topology("pg1").epoch(), fixture.book.token()), "pg1");
+        readiness.check(
+                new Promise(fixture.topology("pg1").epoch(), fixture.journalStore.token()), "pg1");
     }
 
     private State serve() {
@@ -204,11 +205,15 @@ class SwitchoverPreparationTest {
     }
 
     private SwitchoverRequest request() {
-        return fixture.book.requests().switchover().orElseThrow();
+        return fixture.journalStore.requests().switchover().orElseThrow();
     }
 
     private SwitchoverReport report() {
-        return fixture.book.requests().switchover().map(SwitchoverRequest::report).orElseThrow();
+        return fixture.journalStore
+                .requests()
+                .switchover()
+                .map(SwitchoverRequest::report)
+                .orElseThrow();
     }
 
     private SwitchoverReport.Check check(String name) {

@@ -25,7 +25,7 @@ class InactiveSideNodesTest {
     private static final ClusterSpec SIDE = ClusterFiles.orders(2, "pg%d-18", "host%d", "");
 
     private final List<String> restarted = new ArrayList<>();
-    private Optional<String> trouble = Optional.empty();
+    private Optional<String> problem = Optional.empty();
     private long nanos;
     private boolean pods;
     private final InactiveSideNodes nodes =
@@ -72,19 +72,20 @@ class InactiveSideNodesTest {
     @Test
     void shouldReportANodeThatCannotBeRestartedAndContinue() {
         // Given
-        trouble = Optional.of("no route to host1");
+        problem = Optional.of("no route to host1");
         MajorUpgrade cancelled = order().withState(State.REMOVING, null);
-        Map<String, UpgradeProgress> told = told(Step.READY);
+        Map<String, UpgradeProgress> reported = told(Step.READY);
 
         // When
-        String first = nodes.restartAndDescribePending(cancelled, SIDE, told, Step.REMOVED);
-        nodes.restartAndDescribePending(cancelled, SIDE, told, Step.REMOVED);
+        String first = nodes.restartAndDescribePending(cancelled, SIDE, reported, Step.REMOVED);
+        nodes.restartAndDescribePending(cancelled, SIDE, reported, Step.REMOVED);
         nanos += Duration.ofSeconds(11).toNanos();
 
         // Then
         assertThat(first).isEqualTo("pg1-18 cannot be restarted: no route to host1");
-        assertThat(nodes.restartAndDescribePending(cancelled, SIDE, told, Step.REMOVED)).isEmpty();
-        assertThat(nodes.describeUndeletedData(cancelled, SIDE, told))
+        assertThat(nodes.restartAndDescribePending(cancelled, SIDE, reported, Step.REMOVED))
+                .isEmpty();
+        assertThat(nodes.describeUndeletedData(cancelled, SIDE, reported))
                 .isEqualTo(
                         "the data of pg1-18 was not deleted, delete it manually on host1: no route to host1");
     }
@@ -93,7 +94,7 @@ class InactiveSideNodesTest {
     @Test
     void shouldRetryWhileTheNewSideIsBeingBuilt() {
         // Given
-        trouble = Optional.of("no such unit");
+        problem = Optional.of("no such unit");
         MajorUpgrade building = order();
 
         // When
@@ -146,7 +147,7 @@ class InactiveSideNodesTest {
             @Override
             public Optional<String> run(ClusterSpec.Node node) {
                 restarted.add(node.name());
-                return trouble;
+                return problem;
             }
         };
     }

@@ -24,17 +24,17 @@ public final class Backlog {
      * oldest first.
      *
      * @param standing the firing alerts of all clusters, by path
-     * @param told the alerts as last delivered to the receiver, by path
+     * @param reported the alerts as last delivered to the receiver, by path
      * @param forgotten whether the delivered alert with this path expires at the receiver and must
      *     be resent
      */
     public static List<Message> of(
             ReceiverSpec receiver,
             Map<String, FiringAlert> standing,
-            Map<String, FiringAlert> told,
+            Map<String, FiringAlert> reported,
             Predicate<String> forgotten) {
         List<Message> messages = new ArrayList<>();
-        told.forEach(
+        reported.forEach(
                 (path, alert) -> {
                     if (!standing.containsKey(path)) {
                         messages.add(new Message(path, alert, true));
@@ -44,7 +44,7 @@ public final class Backlog {
                 (path, alert) -> {
                     Message message = new Message(path, alert, false);
                     if (receiver.receivesAlertsOf(message.cluster())
-                            && (needsNotification(alert, told.get(path)) || forgotten.test(path))) {
+                            && (needsNotification(alert, reported.get(path)) || forgotten.test(path))) {
                         messages.add(message);
                     }
                 });
@@ -58,9 +58,9 @@ public final class Backlog {
      * Returns whether an alert is new, has fired again or has changed its severity. A changed text
      * alone causes no notification.
      */
-    private static boolean needsNotification(FiringAlert alert, @Nullable FiringAlert told) {
-        return told == null
-                || !told.since().equals(alert.since())
-                || !told.severity().equals(alert.severity());
+    private static boolean needsNotification(FiringAlert alert, @Nullable FiringAlert reported) {
+        return reported == null
+                || !reported.since().equals(alert.since())
+                || !reported.severity().equals(alert.severity());
     }
 }

@@ -40,7 +40,7 @@ public class TopicReader {
     private static final Duration SILENT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final EventBuffer memory = new EventBuffer(PER_TOPIC, InstantSource.system());
+    private final EventBuffer buffer = new EventBuffer(PER_TOPIC, InstantSource.system());
     private final KafkaClientService clients;
     private final Multi<ConsumerRecord<String, byte[]>> records;
     private final Brokers brokers;
@@ -129,7 +129,7 @@ public class TopicReader {
 
     /** Returns the buffer of events that have been read. */
     public EventBuffer memory() {
-        return memory;
+        return buffer;
     }
 
     /**
@@ -161,7 +161,7 @@ public class TopicReader {
             EventRecord.decode(record)
                     .ifPresent(
                             event ->
-                                    memory.add(
+                                    buffer.add(
                                             new ReceivedEvent(
                                                     record.partition(), record.offset(), event)));
         } catch (MalformedEvent e) {

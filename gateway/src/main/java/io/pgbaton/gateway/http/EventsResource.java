@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 public class EventsResource {
 
     private final TopicReader events;
-    private final StreamLimiter followers;
+    private final StreamLimiter streamLimiter;
 
-    EventsResource(TopicReader events, StreamLimiter followers) {
+    EventsResource(TopicReader events, StreamLimiter streamLimiter) {
         this.events = events;
-        this.followers = followers;
+        this.streamLimiter = streamLimiter;
     }
 
     @GET
@@ -93,12 +93,12 @@ public class EventsResource {
             @Context Sse sse,
             @Context RoutingContext http) {
         Login login = Login.of(http);
-        EventBuffer memory = events.memory();
+        EventBuffer buffer = events.memory();
         EventBuffer.Reading reading =
                 last == null
-                        ? memory.subscribeFromNow()
-                        : memory.subscribeFrom(position(last.strip()));
-        return followers.admit(
+                        ? buffer.subscribeFromNow()
+                        : buffer.subscribeFrom(position(last.strip()));
+        return streamLimiter.admit(
                 new EventStream(reading, selection(cluster, login), login.valid(), sse).events());
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 final class RequestBodies {
 
-    private static final int LONGEST_TEXT = 1000;
+    private static final int MAX_TEXT = 1000;
 
     private static final ObjectReader STRICT =
             Json.mapper()
@@ -77,11 +77,11 @@ final class RequestBodies {
         String text = value.asText();
         if (value.isTextual()
                 && (text.isBlank()
-                        || text.length() > LONGEST_TEXT
+                        || text.length() > MAX_TEXT
                         || text.chars().anyMatch(Character::isISOControl))) {
             throw invalid(
                     "the value of \"%s\" must be one line of 1 to %d characters"
-                            .formatted(name, LONGEST_TEXT));
+                            .formatted(name, MAX_TEXT));
         }
     }
 

@@ -9,9 +9,9 @@ import java.util.concurrent.Semaphore;
 @ApplicationScoped
 public class StreamLimiter {
 
-    static final int MOST = 500;
+    static final int MAX_STREAMS = 500;
 
-    private final Semaphore free = new Semaphore(MOST);
+    private final Semaphore free = new Semaphore(MAX_STREAMS);
 
     /**
      * Counts the stream against the limit until it terminates, and returns it.
@@ -24,7 +24,7 @@ public class StreamLimiter {
                     503,
                     "too many streams are open",
                     "This gateway serves at most %d streams; close some, or use another gateway."
-                            .formatted(MOST));
+                            .formatted(MAX_STREAMS));
         }
         return stream.onTermination().invoke(free::release);
     }

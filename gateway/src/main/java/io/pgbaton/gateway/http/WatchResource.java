@@ -28,11 +28,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class WatchResource {
 
     private final GatewayService service;
-    private final StreamLimiter followers;
+    private final StreamLimiter streamLimiter;
 
-    WatchResource(GatewayService service, StreamLimiter followers) {
+    WatchResource(GatewayService service, StreamLimiter streamLimiter) {
         this.service = service;
-        this.followers = followers;
+        this.streamLimiter = streamLimiter;
     }
 
     @GET
@@ -47,7 +47,7 @@ public class WatchResource {
             content = @Content(schema = @Schema(type = SchemaType.STRING)))
     public Multi<OutboundSseEvent> watch(@Context Sse sse, @Context RoutingContext http) {
         Login login = Login.of(http);
-        return followers.admit(
+        return streamLimiter.admit(
                 service.page()
                         .subscribe()
                         .select()

@@ -66,10 +66,10 @@ public record Page(
                 ClusterStatus status,
                 Map<String, List<@Nullable Double>> lag,
                 @Nullable Recovery recovery) {
-            FailureForecast outlook = status.outlook();
+            FailureForecast forecast = status.outlook();
             return new Card(
                     Headline.of(status),
-                    outlook == null ? List.of() : outlook.describe(),
+                    forecast == null ? List.of() : forecast.describe(),
                     lag,
                     status,
                     recovery);

@@ -22,13 +22,13 @@ import org.jboss.logging.Logger;
 public final class PageFeed {
 
     private static final Logger LOG = Logger.getLogger(PageFeed.class);
-    private static final Duration CALM = Duration.ofSeconds(2);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * The minimum interval between updates. During a failover or switchover, the journal changes
      * every few milliseconds.
      */
-    private static final Duration LEAST = Duration.ofMillis(250);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
     private final Supplier<Page> pages;
     private final Set<MultiEmitter<? super Update>> browsers = ConcurrentHashMap.newKeySet();
@@ -74,7 +74,7 @@ public final class PageFeed {
             } catch (RuntimeException e) {
                 LOG.error("cannot build the web page's data", e);
             }
-            Wait.sleep(LEAST);
+            Wait.sleep(MIN_INTERVAL);
             await();
         }
     }
@@ -86,7 +86,7 @@ public final class PageFeed {
 
     private void await() {
         try {
-            boolean soon = changed.tryAcquire(CALM.toMillis(), TimeUnit.MILLISECONDS);
+            boolean soon = changed.tryAcquire(IDLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             LOG.tracef("page update due changed=%s", soon);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachedMonitors implements StatusReader.Monitors {
 
-    private static final Duration FRESH = Duration.ofSeconds(2);
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
 
     /**
      * The maximum age of cached observations. It is below the 10 s after which the status treats an
@@ -65,7 +65,7 @@ public final class CachedMonitors implements StatusReader.Monitors {
             Duration age = Duration.ofNanos(ticker.nanos() - known.atNanos());
             boolean usable =
                     age.compareTo(USABLE) < 0 && known.reports().keySet().containsAll(addresses);
-            boolean due = !usable || (age.compareTo(FRESH) >= 0 && !roleMoves.getAsBoolean());
+            boolean due = !usable || (age.compareTo(MAX_AGE) >= 0 && !roleMoves.getAsBoolean());
             if (asking == null && due) {
                 asking =
                         CompletableFuture.supplyAsync(

@@ -205,8 +205,8 @@ public final class ClusterMetrics implements AutoCloseable {
      * Returns 1 if the cluster would survive the loss of its primary, which is the outlook's first
      * entry, and otherwise 0.
      */
-    private static int failoverPossible(FailureForecast outlook) {
-        return number(outlook.losses().stream().findFirst().filter(l -> !l.harm()).isPresent());
+    private static int failoverPossible(FailureForecast forecast) {
+        return number(forecast.losses().stream().findFirst().filter(l -> !l.harm()).isPresent());
     }
 
     private static Row<?> row(ClusterStatus status, FiringAlert alert) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class UnknownStatus {
 
     /** The maximum length of a cause, in characters. A parser's message can quote the value. */
-    private static final int LONGEST_CAUSE = 400;
+    private static final int MAX_CAUSE = 400;
 
     private UnknownStatus() {}
 
@@ -43,7 +43,7 @@ public final class UnknownStatus {
                 "The status of %s is unknown: %s"
                         .formatted(
                                 cluster,
-                                cause.substring(0, Math.min(cause.length(), LONGEST_CAUSE))),
+                                cause.substring(0, Math.min(cause.length(), MAX_CAUSE))),
                 AlertKind.STATUS_UNKNOWN.runbook(),
                 since);
     }

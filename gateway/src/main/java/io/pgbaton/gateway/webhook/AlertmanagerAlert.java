@@ -17,14 +17,14 @@ final class AlertmanagerAlert {
     /** The API path for posting alerts, relative to the URL of Alertmanager's web page. */
     static final String PATH = "/api/v2/alerts";
 
-    private static final Duration STANDS = Duration.ofMinutes(5);
+    private static final Duration EXPIRY = Duration.ofMinutes(5);
 
     private AlertmanagerAlert() {}
 
     static List<Map<String, Object>> of(Message message, Runbook runbook, Instant now) {
         FiringAlert alert = message.alert();
-        Map<String, Object> told = new LinkedHashMap<>();
-        told.put(
+        Map<String, Object> reported = new LinkedHashMap<>();
+        reported.put(
                 "labels",
                 Map.of(
                         "alertname",
@@ -44,9 +44,9 @@ final class AlertmanagerAlert {
         if (address != null) {
             annotations.put("runbook_url", address);
         }
-        told.put("annotations", annotations);
-        told.put("startsAt", alert.since().toString());
-        told.put("endsAt", (message.over() ? now : now.plus(STANDS)).toString());
-        return List.of(told);
+        reported.put("annotations", annotations);
+        reported.put("startsAt", alert.since().toString());
+        reported.put("endsAt", (message.over() ? now : now.plus(EXPIRY)).toString());
+        return List.of(reported);
     }
 }

@@ -28,23 +28,23 @@ final class DeciderWatch implements AutoCloseable {
      * How long a cluster may be without a decider before the alert fires. An election takes less
      * time.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final Store store;
     private final EtcdMirror mirror;
-    private final @Nullable LeaderGuard fence;
+    private final @Nullable LeaderGuard leaderGuard;
     private final InstantSource clock;
     private final Map<String, AlertBoard> boards = new HashMap<>();
     private final Map<String, Instant> missingSince = new HashMap<>();
 
     /**
-     * @param fence the fence of the gateway that is elected to send alerts; null for unfenced
+     * @param leaderGuard the fence of the gateway that is elected to send alerts; null for unfenced
      *     writes
      */
-    DeciderWatch(Store store, EtcdMirror mirror, @Nullable LeaderGuard fence, InstantSource clock) {
+    DeciderWatch(Store store, EtcdMirror mirror, @Nullable LeaderGuard leaderGuard, InstantSource clock) {
         this.store = store;
         this.mirror = mirror;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
         this.clock = clock;
     }
 
@@ -61,7 +61,7 @@ final class DeciderWatch implements AutoCloseable {
     private void check(String cluster) {
         AlertBoard board =
                 boards.computeIfAbsent(
-                        cluster, name -> new AlertBoard(store, name, fence, event -> {}));
+                        cluster, name -> new AlertBoard(store, name, leaderGuard, event -> {}));
         Instant now = clock.instant();
         if (!mirror.entriesWithPrefix(Key.decider(cluster).path()).isEmpty()) {
             missingSince.remove(cluster);
@@ -69,7 +69,7 @@ final class DeciderWatch implements AutoCloseable {
         } else if (!now.isBefore(
                 missingSince
                         .computeIfAbsent(cluster, name -> now)
-                        .plus(AlertClock.toRealTime(PATIENCE)))) {
+                        .plus(AlertClock.toRealTime(TIMEOUT)))) {
             board.open(
                     new AlertOpened(
                             cluster,

@@ -32,16 +32,16 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdOutageAlerts implements AutoCloseable {
 
     private static final Set<String> FILES = Set.of("spec", "file");
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** The interval between queries of the etcd members' status. */
-    private static final Duration ASK = Duration.ofSeconds(5);
+    private static final Duration STATUS_INTERVAL = Duration.ofSeconds(5);
 
     /**
      * How long etcd may be unreachable before the alert fires. A leader election or a member's
      * restart takes less time.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final EtcdMirror mirror;
     private final InstantSource clock;
@@ -52,7 +52,7 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     private volatile Set<String> demoted = Set.of();
     private volatile boolean lost;
     private volatile @Nullable Instant awaySince;
-    private volatile @Nullable FiringAlert trouble;
+    private volatile @Nullable FiringAlert problem;
     private @Nullable Instant askedAt;
 
     public EtcdOutageAlerts(EtcdMirror mirror, Post post, InstantSource clock) {
@@ -81,17 +81,17 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     }
 
     private void run() {
-        Wait.repeat(EVERY, this::check);
+        Wait.repeat(INTERVAL, this::check);
         workers.close();
     }
 
     /** Checks etcd's state once, and wakes the workers. */
     void check() {
         Instant now = clock.instant();
-        if (askedAt == null || !now.isBefore(askedAt.plus(ASK))) {
+        if (askedAt == null || !now.isBefore(askedAt.plus(STATUS_INTERVAL))) {
             askedAt = now;
-            FiringAlert before = trouble;
-            trouble =
+            FiringAlert before = problem;
+            problem =
                     EtcdAlerts.of(mirror.view().members(), before == null ? now : before.since())
                             .orElse(null);
         }
@@ -147,13 +147,13 @@ public final class EtcdOutageAlerts implements AutoCloseable {
             ReceiverSpec receiver, Map<String, FiringAlert> delivered) {
         Map<String, FiringAlert> standing = new TreeMap<>();
         Instant since = awaySince;
-        FiringAlert own = trouble;
+        FiringAlert own = problem;
         if (lost) {
             standing.putAll(StoredAlertConfig.alerts(mirror, delivered));
         }
         if (own != null) {
             put(standing, receiver, own);
-        } else if (since != null && !clock.instant().isBefore(since.plus(PATIENCE))) {
+        } else if (since != null && !clock.instant().isBefore(since.plus(TIMEOUT))) {
             put(standing, receiver, away(since));
         }
         return standing;
@@ -205,17 +205,17 @@ public final class EtcdOutageAlerts implements AutoCloseable {
     /** An in-memory record of the notifications that this process has delivered. */
     private static final class Remembered implements DeliveryLog {
 
-        private final Map<String, Map<String, FiringAlert>> told = new ConcurrentHashMap<>();
+        private final Map<String, Map<String, FiringAlert>> reported = new ConcurrentHashMap<>();
 
         @Override
         public Map<String, FiringAlert> of(String receiver) {
-            return new HashMap<>(told.getOrDefault(receiver, Map.of()));
+            return new HashMap<>(reported.getOrDefault(receiver, Map.of()));
         }
 
         @Override
         public void recordDelivered(String receiver, String path, @Nullable FiringAlert alert) {
             Map<String, FiringAlert> known =
-                    told.computeIfAbsent(receiver, name -> new ConcurrentHashMap<>());
+                    reported.computeIfAbsent(receiver, name -> new ConcurrentHashMap<>());
             if (alert == null) {
                 known.remove(path);
             } else {

@@ -155,39 +155,39 @@ public final class HttpPost implements Post, AutoCloseable {
     }
 
     private static Answer judged(int status, String host, ReceiverSpec receiver) {
-        String said = host + " responded with HTTP status " + status;
+        String output = host + " responded with HTTP status " + status;
         return switch (status / 100) {
             case 2 -> new Answer.Accepted();
             case 3 ->
                     new Answer.Failed(
-                            said
+                            output
                                     + ", a redirect, which is not followed; put the target URL in "
                                     + urlSource(receiver));
             case 4 ->
                     switch (status) {
                         case 400, 413, 415, 422 ->
                                 new Answer.Refused(
-                                        said
+                                        output
                                                 + ": it rejected the message; check the receiver's format");
                         case 407 ->
                                 new Answer.Failed(
                                         "the proxy for %s rejected the gateway's credentials (HTTP status 407); correct https_proxy or http_proxy in the gateway's environment"
                                                 .formatted(host));
-                        case 408, 429 -> new Answer.Failed(said + ": it is busy");
+                        case 408, 429 -> new Answer.Failed(output + ": it is busy");
                         case GONE ->
                                 new Answer.Failed(
-                                        said
+                                        output
                                                 + ": its channel is archived, or the URL in "
                                                 + urlSource(receiver)
                                                 + " was revoked");
                         default ->
                                 new Answer.Failed(
-                                        said
+                                        output
                                                 + "; check the URL in "
                                                 + urlSource(receiver)
                                                 + " and the receiver's secret");
                     };
-            default -> new Answer.Failed(said + "; check the receiver");
+            default -> new Answer.Failed(output + "; check the receiver");
         };
     }
 

@@ -19,8 +19,8 @@ final class PagerDutyEvent {
      */
     static final String ADDRESS = "https://events.pagerduty.com/v2/enqueue";
 
-    private static final int LONGEST_KEY = 255;
-    private static final int LONGEST_SUMMARY = 1024;
+    private static final int MAX_KEY = 255;
+    private static final int MAX_SUMMARY = 1024;
 
     private PagerDutyEvent() {}
 
@@ -32,7 +32,7 @@ final class PagerDutyEvent {
     static Map<String, Object> of(Message message, Runbook runbook, String key) {
         Map<String, Object> event = new LinkedHashMap<>();
         event.put("routing_key", key);
-        event.put("dedup_key", start("pgbaton/" + message.path(), LONGEST_KEY));
+        event.put("dedup_key", start("pgbaton/" + message.path(), MAX_KEY));
         event.put("event_action", message.over() ? "resolve" : "trigger");
         if (message.over()) {
             return event;
@@ -43,7 +43,7 @@ final class PagerDutyEvent {
                 "payload",
                 Map.of(
                         "summary",
-                        start(message.cluster() + ": " + alert.text(), LONGEST_SUMMARY),
+                        start(message.cluster() + ": " + alert.text(), MAX_SUMMARY),
                         "source",
                         message.cluster(),
                         "severity",

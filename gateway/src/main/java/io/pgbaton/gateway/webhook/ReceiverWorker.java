@@ -39,7 +39,7 @@ final class ReceiverWorker implements AutoCloseable {
     /** How often a firing alert is resent to Alertmanager, as Prometheus does. */
     private static final Duration REPEATED = Duration.ofMinutes(1);
 
-    private static final Duration AFTER_A_MISTAKE = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final ReceiverSpec receiver;
     private final UnaryOperator<Map<String, FiringAlert>> alerts;
@@ -49,7 +49,7 @@ final class ReceiverWorker implements AutoCloseable {
     private final RetryBackoff backoff = new RetryBackoff();
     private final Semaphore wake = new Semaphore(0);
     private final Thread thread;
-    private final Map<String, Instant> toldAt = new HashMap<>();
+    private final Map<String, Instant> reportedAt = new HashMap<>();
     private @Nullable Delivery delivery;
 
     /**
@@ -100,7 +100,7 @@ final class ReceiverWorker implements AutoCloseable {
                             e,
                             "alert delivery failed unexpectedly, restarting the worker receiver=%s",
                             receiver.name());
-                    Wait.sleepOrThrow(AFTER_A_MISTAKE);
+                    Wait.sleepOrThrow(RETRY_DELAY);
                 }
             }
         } catch (InterruptedException e) {
@@ -108,13 +108,13 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    private void serve(Map<String, FiringAlert> told) throws InterruptedException {
+    private void serve(Map<String, FiringAlert> reported) throws InterruptedException {
         while (true) {
             wake.drainPermits();
-            List<Message> backlog = Backlog.of(receiver, alerts.apply(told), told, this::forgotten);
+            List<Message> backlog = Backlog.of(receiver, alerts.apply(reported), reported, this::forgotten);
             Optional<Message> due = backoff.nextDue(backlog, clock.instant());
             if (due.isPresent()) {
-                tell(due.get(), told);
+                tell(due.get(), reported);
             } else {
                 Duration pause = backoff.timeUntilNext(backlog, clock.instant()).orElse(SLOW_TIMER);
                 boolean woken = wake.tryAcquire(pause.toMillis() + 1, TimeUnit.MILLISECONDS);
@@ -124,12 +124,12 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     private boolean forgotten(String path) {
-        Instant last = toldAt.getOrDefault(path, Instant.EPOCH);
+        Instant last = reportedAt.getOrDefault(path, Instant.EPOCH);
         return receiver.format() == ReceiverSpec.Format.ALERTMANAGER
                 && !clock.instant().isBefore(last.plus(REPEATED));
     }
 
-    private void tell(Message message, Map<String, FiringAlert> told) throws InterruptedException {
+    private void tell(Message message, Map<String, FiringAlert> reported) throws InterruptedException {
         Post.Answer answer = post.send(receiver, message);
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -138,12 +138,12 @@ final class ReceiverWorker implements AutoCloseable {
         switch (answer) {
             case Post.Answer.Accepted accepted -> {
                 backoff.recordAccepted();
-                toldAt.compute(message.path(), (path, last) -> message.over() ? null : now);
+                reportedAt.compute(message.path(), (path, last) -> message.over() ? null : now);
                 @Nullable FiringAlert next = message.over() ? null : message.alert();
-                if (!Objects.equals(next, told.get(message.path()))) {
+                if (!Objects.equals(next, reported.get(message.path()))) {
                     log.recordDelivered(receiver.name(), message.path(), next);
                 }
-                told.compute(message.path(), (path, before) -> next);
+                reported.compute(message.path(), (path, before) -> next);
                 recordDeliveryStatus(null, now);
             }
             case Post.Answer.Refused refused -> {
@@ -158,21 +158,21 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     /** Logs and records the delivery status, but only when it changes and not on every retry. */
-    private void recordDeliveryStatus(@Nullable String trouble, Instant now)
+    private void recordDeliveryStatus(@Nullable String problem, Instant now)
             throws InterruptedException {
         Delivery before = delivery;
-        if (before != null && Objects.equals(trouble, before.trouble())) {
+        if (before != null && Objects.equals(problem, before.trouble())) {
             return;
         }
-        if (trouble == null) {
+        if (problem == null) {
             LOG.infof("alert delivery succeeded receiver=%s", receiver.name());
         } else {
             LOG.warnf(
                     "alert delivery failed, retrying receiver=%s reason=%s",
-                    receiver.name(), trouble);
+                    receiver.name(), problem);
         }
-        boolean goesOn = trouble != null && before != null && before.trouble() != null;
-        Delivery next = new Delivery(before != null && goesOn ? before.since() : now, trouble);
+        boolean goesOn = problem != null && before != null && before.trouble() != null;
+        Delivery next = new Delivery(before != null && goesOn ? before.since() : now, problem);
         delivery = next;
         log.recordStatus(receiver.name(), next);
     }

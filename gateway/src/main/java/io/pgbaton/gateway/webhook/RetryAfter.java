@@ -17,7 +17,7 @@ final class RetryAfter {
      * The maximum delay. A longer one is taken to be a mistake, since the receiver would miss every
      * alert until then.
      */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
 
     private RetryAfter() {}
 
@@ -36,6 +36,6 @@ final class RetryAfter {
     }
 
     private static Duration shortened(Duration asked) {
-        return asked.compareTo(LONGEST) > 0 ? LONGEST : asked;
+        return asked.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : asked;
     }
 }

@@ -30,7 +30,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     private static final Duration TTL = Duration.ofSeconds(6);
 
     /** The interval between checks while nothing changes. */
-    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final Store store;
     private final EtcdMirror mirror;
@@ -72,12 +72,12 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
     }
 
     @Override
-    public void onElected(LeaderGuard fence, Lease lease) {
-        StoredDeliveryLog log = new StoredDeliveryLog(store, fence, lease);
-        DeciderWatch deciders = new DeciderWatch(store, mirror, fence, clock);
-        TestAlertSender samples = new TestAlertSender(store, mirror, fence, post, clock);
+    public void onElected(LeaderGuard leaderGuard, Lease lease) {
+        StoredDeliveryLog log = new StoredDeliveryLog(store, leaderGuard, lease);
+        DeciderWatch deciders = new DeciderWatch(store, mirror, leaderGuard, clock);
+        TestAlertSender testAlerts = new TestAlertSender(store, mirror, leaderGuard, post, clock);
         signalChange();
-        term = Thread.ofVirtual().name("alert-sender").start(() -> serve(log, deciders, samples));
+        term = Thread.ofVirtual().name("alert-sender").start(() -> serve(log, deciders, testAlerts));
     }
 
     @Override
@@ -99,14 +99,14 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         election.close();
     }
 
-    private void serve(StoredDeliveryLog log, DeciderWatch deciders, TestAlertSender samples) {
+    private void serve(StoredDeliveryLog log, DeciderWatch deciders, TestAlertSender testAlerts) {
         Workers workers =
                 new Workers(
                         receiver ->
                                 new ReceiverWorker(receiver, this::firingAlerts, post, log, clock));
         try (deciders) {
             while (true) {
-                boolean changed = wake.tryAcquire(LOOK.toMillis(), TimeUnit.MILLISECONDS);
+                boolean changed = wake.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 wake.drainPermits();
                 deciders.check();
                 if (mirror.isReachable() && (refreshUnstoredAlerts() || changed)) {
@@ -115,7 +115,7 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
                         log.forget(name);
                     }
                     workers.wake();
-                    samples.sendPending();
+                    testAlerts.sendPending();
                 }
             }
         } catch (InterruptedException e) {

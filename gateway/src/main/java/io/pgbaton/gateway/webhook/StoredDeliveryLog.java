@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * until etcd responds or the term ends. After that nothing more is written, and the next sender
  * repeats the notifications that were not recorded.
  */
-record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements DeliveryLog {
+record StoredDeliveryLog(Store store, LeaderGuard leaderGuard, Lease lease) implements DeliveryLog {
 
     private static final Logger LOG = Logger.getLogger(StoredDeliveryLog.class);
     private static final Duration RETRY = Duration.ofMillis(250);
@@ -33,13 +33,13 @@ record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements
         String prefix = ReceiverKeys.sentAlertsPrefix(receiver);
         while (true) {
             try {
-                Map<String, FiringAlert> told = new HashMap<>();
+                Map<String, FiringAlert> reported = new HashMap<>();
                 for (Store.RawEntry entry : store.list(prefix).entries()) {
-                    told.put(
+                    reported.put(
                             entry.path().substring(prefix.length()),
                             store.read(entry, FiringAlert.class).value());
                 }
-                return told;
+                return reported;
             } catch (StoreUnavailable e) {
                 await(e);
             }
@@ -74,7 +74,7 @@ record StoredDeliveryLog(Store store, LeaderGuard fence, Lease lease) implements
                 }
                 Change<T> change =
                         new Change<>(key, before == null ? 0 : before.modRevision(), value, 0);
-                if (store.commit(fence, List.of(change)).isPresent()) {
+                if (store.commit(leaderGuard, List.of(change)).isPresent()) {
                     return;
                 }
                 Wait.sleepOrThrow(RETRY);

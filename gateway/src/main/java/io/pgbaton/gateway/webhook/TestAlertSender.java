@@ -29,16 +29,16 @@ final class TestAlertSender {
 
     private final Store store;
     private final EtcdMirror mirror;
-    private final LeaderGuard fence;
+    private final LeaderGuard leaderGuard;
     private final Post post;
     private final InstantSource clock;
     private final Set<String> begun = new HashSet<>();
 
     TestAlertSender(
-            Store store, EtcdMirror mirror, LeaderGuard fence, Post post, InstantSource clock) {
+            Store store, EtcdMirror mirror, LeaderGuard leaderGuard, Post post, InstantSource clock) {
         this.store = store;
         this.mirror = mirror;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
         this.post = post;
         this.clock = clock;
     }
@@ -53,7 +53,7 @@ final class TestAlertSender {
             boolean waits =
                     sample.value().answered() == null
                             && clock.instant()
-                                    .isBefore(sample.value().asked().plus(Sample.PATIENCE));
+                                    .isBefore(sample.value().asked().plus(Sample.TIMEOUT));
             if (waits && receiver != null && begun.add(sample.value().id())) {
                 Thread.ofVirtual().name("sample " + name).start(() -> send(receiver, sample));
             }
@@ -61,17 +61,17 @@ final class TestAlertSender {
     }
 
     private void send(ReceiverSpec receiver, Versioned<Sample> sample) {
-        @Nullable String trouble =
+        @Nullable String problem =
                 switch (post.send(receiver, message(receiver, sample.value()))) {
                     case Post.Answer.Accepted a -> null;
                     case Post.Answer.Refused refused -> refused.why();
                     case Post.Answer.Failed failed -> failed.why();
                 };
-        LOG.infof("test alert sent receiver=%s trouble=%s", receiver.name(), trouble);
-        Sample tried = sample.value().tried(clock.instant(), trouble);
+        LOG.infof("test alert sent receiver=%s trouble=%s", receiver.name(), problem);
+        Sample tried = sample.value().tried(clock.instant(), problem);
         try {
             store.commit(
-                    fence,
+                    leaderGuard,
                     List.of(
                             Change.replace(
                                     ReceiverKeys.testNotification(receiver.name()),

@@ -66,11 +66,11 @@ class BacklogTest {
     void shouldSendResolutionsFirstAndThenTheOldestAlerts() {
         // Given
         FiringAlert grants = alert("grants", "warning", NOON.minusSeconds(60));
-        Map<String, FiringAlert> told = Map.of("orders/gone/pg1", alert("gone", "info", NOON));
+        Map<String, FiringAlert> reported = Map.of("orders/gone/pg1", alert("gone", "info", NOON));
 
         // When
         List<Message> backlog =
-                Backlog.of(receiver, Map.of(DISK, FULL, GRANTS, grants), told, path -> false);
+                Backlog.of(receiver, Map.of(DISK, FULL, GRANTS, grants), reported, path -> false);
 
         // Then
         assertThat(backlog)

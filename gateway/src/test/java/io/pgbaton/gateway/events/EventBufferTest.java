@@ -18,14 +18,14 @@ class EventBufferTest {
     private static final Instant NOON = Instant.parse("2026-12-20T12:00:00Z");
 
     private Instant now = NOON.plusSeconds(60);
-    private final EventBuffer memory = new EventBuffer(3, () -> now);
+    private final EventBuffer buffer = new EventBuffer(3, () -> now);
 
     @Test
     void shouldResumeAtAnotherGatewayThatReadInAnotherOrder() throws InterruptedException {
         // Given
-        EventBuffer.Reading reading = memory.subscribeFrom(ReadPosition.START);
-        memory.add(alert(0, "a"));
-        memory.add(pool(0, "b"));
+        EventBuffer.Reading reading = buffer.subscribeFrom(ReadPosition.START);
+        buffer.add(alert(0, "a"));
+        buffer.add(pool(0, "b"));
         take(reading);
         String last = reading.position().toString();
         EventBuffer other = new EventBuffer(3, () -> now);
@@ -45,9 +45,9 @@ class EventBufferTest {
     @Test
     void shouldReportWhatASlowReaderHasMissed() throws InterruptedException {
         // Given
-        EventBuffer.Reading reading = memory.subscribeFromNow();
+        EventBuffer.Reading reading = buffer.subscribeFromNow();
         for (int i = 0; i < 5; i++) {
-            memory.add(alert(i, "e" + i));
+            buffer.add(alert(i, "e" + i));
         }
 
         // When
@@ -62,26 +62,26 @@ class EventBufferTest {
     @Test
     void shouldEvictTheOldestEventOfTheSameTopicOnly() {
         // Given
-        memory.add(alert(0, "rare"));
+        buffer.add(alert(0, "rare"));
 
         // When
         for (int i = 0; i < 5; i++) {
-            memory.add(pool(i, "p" + i));
+            buffer.add(pool(i, "p" + i));
         }
 
         // Then
-        assertThat(memory.newest(10)).extracting(Envelope::id).contains("rare", "p4").hasSize(4);
+        assertThat(buffer.newest(10)).extracting(Envelope::id).contains("rare", "p4").hasSize(4);
     }
 
     @Test
     void shouldSkipDuplicateEvents() throws InterruptedException {
         // Given
-        EventBuffer.Reading reading = memory.subscribeFromNow();
+        EventBuffer.Reading reading = buffer.subscribeFromNow();
 
         // When
-        memory.add(alert(0, "a"));
-        memory.add(alert(0, "a"));
-        memory.add(alert(1, "a"));
+        buffer.add(alert(0, "a"));
+        buffer.add(alert(0, "a"));
+        buffer.add(alert(1, "a"));
 
         // Then
         assertThat(take(reading)).containsExactly("a");
@@ -95,20 +95,20 @@ class EventBufferTest {
     void shouldContinueWithARecreatedTopic() throws InterruptedException {
         // Given
         for (int i = 0; i < 3; i++) {
-            memory.add(alert(i, "old" + i));
+            buffer.add(alert(i, "old" + i));
         }
-        EventBuffer.Reading reading = memory.subscribeFromNow();
+        EventBuffer.Reading reading = buffer.subscribeFromNow();
         String last = reading.position().toString();
 
         // When
-        memory.add(alertAt(90, 0, "new0"));
-        memory.add(alertAt(91, 1, "new1"));
-        memory.add(alertAt(90, 0, "new0"));
+        buffer.add(alertAt(90, 0, "new0"));
+        buffer.add(alertAt(91, 1, "new1"));
+        buffer.add(alertAt(90, 0, "new0"));
 
         now = NOON.plusSeconds(100);
-        EventBuffer.Reading late = memory.subscribeFrom(ReadPosition.parse(last));
-        EventBuffer.Reading fresh = memory.subscribeFrom(ReadPosition.parse("alerts-0:1"));
-        memory.add(alertAt(110, 2, "new2"));
+        EventBuffer.Reading late = buffer.subscribeFrom(ReadPosition.parse(last));
+        EventBuffer.Reading fresh = buffer.subscribeFrom(ReadPosition.parse("alerts-0:1"));
+        buffer.add(alertAt(110, 2, "new2"));
 
         // Then
         assertThat(take(reading)).containsExactly("new0", "new1", "new2");
@@ -122,12 +122,12 @@ class EventBufferTest {
     void shouldNotMistakeRereadEventsForANewTopic() throws InterruptedException {
         // Given
         for (int i = 0; i < 5; i++) {
-            memory.add(alert(i, "e" + i));
+            buffer.add(alert(i, "e" + i));
         }
-        EventBuffer.Reading reading = memory.subscribeFromNow();
+        EventBuffer.Reading reading = buffer.subscribeFromNow();
 
         // When
-        memory.add(alert(0, "e0"));
+        buffer.add(alert(0, "e0"));
 
         // Then
         assertThat(take(reading)).isEmpty();
@@ -136,11 +136,11 @@ class EventBufferTest {
     @Test
     void shouldBeginNowWithoutAPosition() throws InterruptedException {
         // Given
-        memory.add(alert(0, "old"));
-        EventBuffer.Reading reading = memory.subscribeFromNow();
+        buffer.add(alert(0, "old"));
+        EventBuffer.Reading reading = buffer.subscribeFromNow();
 
         // When
-        memory.add(alert(1, "new"));
+        buffer.add(alert(1, "new"));
 
         // Then
         assertThat(take(reading)).containsExactly("new");
@@ -150,18 +150,18 @@ class EventBufferTest {
     void shouldListEventsOnceAndReportEvictedOnesOnlyIfTheyWereRequested() {
         // Given
         for (int i = 0; i < 5; i++) {
-            memory.add(alert(i, "e" + i));
+            buffer.add(alert(i, "e" + i));
         }
 
         // When
-        EventBuffer.Batch recent = memory.read(null, NOON.plusSeconds(3));
-        memory.add(pool(0, "late"));
-        EventBuffer.Batch next = memory.read(recent.next(), Instant.MIN);
+        EventBuffer.Batch recent = buffer.read(null, NOON.plusSeconds(3));
+        buffer.add(pool(0, "late"));
+        EventBuffer.Batch next = buffer.read(recent.next(), Instant.MIN);
 
         // Then
         assertThat(recent.events()).extracting(Envelope::id).containsExactly("e3", "e4");
         assertThat(next.events()).extracting(Envelope::id).containsExactly("late");
-        assertThat(List.of(recent, next, memory.read(null, NOON)))
+        assertThat(List.of(recent, next, buffer.read(null, NOON)))
                 .extracting(EventBuffer.Batch::incomplete)
                 .containsExactly(false, false, true);
     }

@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 class RereadingSslEnginesTest {
 
     @Test
-    void shouldUseAReplacedFileAndKeepItWhileTheNextIsUnusable(@TempDir Path folder)
+    void shouldUseAReplacedFileAndKeepItWhileTheNextIsUnusable(@TempDir Path directory)
             throws Exception {
         // Given
-        Path file = new NewCertificate(folder, "first").certificate();
+        Path file = new NewCertificate(directory, "first").certificate();
         try (RereadingSslEngines engines = new RereadingSslEngines()) {
             engines.configure(
                     new ConfigDef()
@@ -32,7 +32,7 @@ class RereadingSslEnginesTest {
 
             for (String content :
                     new String[] {
-                        Files.readString(new NewCertificate(folder, "second").certificate()),
+                        Files.readString(new NewCertificate(directory, "second").certificate()),
                         "damaged"
                     }) {
                 // When

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 
 class StreamLimiterTest {
 
-    private final StreamLimiter followers = new StreamLimiter();
+    private final StreamLimiter streamLimiter = new StreamLimiter();
 
     @Test
     void shouldServeNoMoreThanItsLimitAtATime() {
         // Given
         List<Cancellable> streams = new ArrayList<>();
-        for (int i = 0; i < StreamLimiter.MOST; i++) {
+        for (int i = 0; i < StreamLimiter.MAX_STREAMS; i++) {
             streams.add(follow());
         }
 
@@ -31,6 +31,6 @@ class StreamLimiterTest {
     }
 
     private Cancellable follow() {
-        return followers.admit(Multi.createFrom().nothing()).subscribe().with(item -> {});
+        return streamLimiter.admit(Multi.createFrom().nothing()).subscribe().with(item -> {});
     }
 }

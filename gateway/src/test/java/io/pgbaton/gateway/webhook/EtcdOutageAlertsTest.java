@@ -29,13 +29,13 @@ class EtcdOutageAlertsTest {
 
     private final MemoryStore store = new MemoryStore();
     private final EtcdMirror mirror = new EtcdMirror(store);
-    private final List<Message> told = new CopyOnWriteArrayList<>();
+    private final List<Message> reported = new CopyOnWriteArrayList<>();
     private volatile Instant now = NOW;
     private final EtcdOutageAlerts alarm =
             new EtcdOutageAlerts(
                     mirror,
                     (receiver, message) -> {
-                        told.add(message);
+                        reported.add(message);
                         return new Post.Answer.Accepted();
                     },
                     () -> now);
@@ -56,12 +56,12 @@ class EtcdOutageAlertsTest {
         lookFor(30);
 
         // Then
-        await().until(() -> told.size() == 1);
-        assertThat(told.getFirst().alert().alert()).isEqualTo("etcd-full");
+        await().until(() -> reported.size() == 1);
+        assertThat(reported.getFirst().alert().alert()).isEqualTo("etcd-full");
         store.members(List.of(new StoreMember("etcd1:2379", 10, 100, false, false, false)));
         lookFor(30);
-        await().until(() -> told.size() == 2);
-        assertThat(told.getLast().over()).isTrue();
+        await().until(() -> reported.size() == 2);
+        assertThat(reported.getLast().over()).isTrue();
     }
 
     /** Patroni demotes the primary when it cannot reach etcd, which stops writes. */
@@ -76,8 +76,8 @@ class EtcdOutageAlertsTest {
         lookFor(30);
 
         // Then
-        await().until(() -> told.size() == 1);
-        assertThat(told.getFirst().alert().text())
+        await().until(() -> reported.size() == 1);
+        assertThat(reported.getFirst().alert().text())
                 .contains("Meanwhile Patroni blocks all writes to orders");
     }
 
@@ -98,8 +98,8 @@ class EtcdOutageAlertsTest {
         lookFor(1);
 
         // Then
-        await().until(() -> told.size() == 1);
-        assertThat(told.getFirst().alert().alert()).isEqualTo("etcd-lost");
+        await().until(() -> reported.size() == 1);
+        assertThat(reported.getFirst().alert().alert()).isEqualTo("etcd-lost");
 
         // When
         declare("streaming");
@@ -110,8 +110,8 @@ class EtcdOutageAlertsTest {
         alarm.check();
 
         // Then
-        await().until(() -> told.size() == 2);
-        assertThat(told.getLast().over()).isTrue();
+        await().until(() -> reported.size() == 2);
+        assertThat(reported.getLast().over()).isTrue();
     }
 
     private void begin(String engine) {

@@ -57,15 +57,15 @@ class HttpPostTest {
         void answer(HttpExchange exchange) throws IOException, InterruptedException;
     }
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final HttpPost post =
             new HttpPost(
-                    InstantSource.system(), PATIENCE, Map.of(), "https://pgbaton.example.org/");
+                    InstantSource.system(), TIMEOUT, Map.of(), "https://pgbaton.example.org/");
     private volatile Behaviour behaviour = exchange -> exchange.sendResponseHeaders(204, -1);
     private HttpServer server;
     private ReceiverSpec receiver;
@@ -321,7 +321,7 @@ class HttpPostTest {
         ReceiverSpec outside =
                 Alerts.receiver(
                         file("outside", "http://hooks.example.org/T0PSECRET"),
-                        folder.resolve("secret"));
+                        directory.resolve("secret"));
         String proxy = "http://CORP%5Cann:p%40ss%@127.0.0.1:" + server.getAddress().getPort();
 
         // When
@@ -346,7 +346,7 @@ class HttpPostTest {
         ReceiverSpec outside =
                 Alerts.receiver(
                         file("outside", "https://hooks.example.org/T0PSECRET"),
-                        folder.resolve("secret"));
+                        directory.resolve("secret"));
         try (ServerSocket proxy = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             String address = "http://ann:sesame@127.0.0.1:" + proxy.getLocalPort();
             CompletableFuture<List<String>> head = new CompletableFuture<>();
@@ -365,7 +365,7 @@ class HttpPostTest {
     }
 
     private static HttpPost throughProxy(String name, String address) {
-        return new HttpPost(InstantSource.system(), PATIENCE, Map.of(name, address), null);
+        return new HttpPost(InstantSource.system(), TIMEOUT, Map.of(name, address), null);
     }
 
     /** Refuses the first request to the proxy, and returns its request line and headers. */
@@ -422,22 +422,22 @@ class HttpPostTest {
     @Test
     void shouldReportWhichFileIsWrong() throws IOException {
         // Given
-        ReceiverSpec lost = Alerts.receiver(folder.resolve("none"), folder.resolve("secret"));
-        ReceiverSpec noUrl = Alerts.receiver(file("words", "call ann"), folder.resolve("secret"));
+        ReceiverSpec lost = Alerts.receiver(directory.resolve("none"), directory.resolve("secret"));
+        ReceiverSpec noUrl = Alerts.receiver(file("words", "call ann"), directory.resolve("secret"));
         ReceiverSpec noSecret =
                 Alerts.receiver(
                         Objects.requireNonNull(receiver.urlFile()), file("bad", "whsec_%%%"));
 
         // When
-        List<String> said =
+        List<String> output =
                 List.of(lost, noUrl, noSecret).stream()
                         .map(wrong -> ((Answer.Failed) post.send(wrong, MESSAGE)).why())
                         .toList();
 
         // Then
-        assertThat(said.get(0)).contains("none: does not exist; put the URL in this file");
-        assertThat(said.get(1)).contains("words has no URL").doesNotContain("ann");
-        assertThat(said.get(2)).contains("bad does not contain a valid Standard Webhooks secret");
+        assertThat(output.get(0)).contains("none: does not exist; put the URL in this file");
+        assertThat(output.get(1)).contains("words has no URL").doesNotContain("ann");
+        assertThat(output.get(2)).contains("bad does not contain a valid Standard Webhooks secret");
     }
 
     @Test
@@ -465,7 +465,7 @@ class HttpPostTest {
     }
 
     private Path file(String name, String line) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.writeString(file, line + "\n");
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Cadence(Duration interval, Duration refusedGap, Duration phase) {
 
-    private static final Duration LEAST = Duration.ofMillis(10);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
 
     private static final Duration IDLE = Duration.ofSeconds(2);
 
     public Cadence {
-        interval = interval.compareTo(LEAST) < 0 ? LEAST : interval;
-        refusedGap = refusedGap.compareTo(LEAST) < 0 ? LEAST : refusedGap;
+        interval = interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval;
+        refusedGap = refusedGap.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : refusedGap;
     }
 
     /** Returns a cadence whose phase is derived from a name, so that logins do not coincide. */

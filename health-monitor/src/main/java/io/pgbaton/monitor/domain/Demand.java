@@ -18,16 +18,16 @@ public final class Demand {
     /** The entry in a poll's list of busy clusters that stands for all of them. */
     private static final String ALL = "*";
 
-    private static final Duration PUBLISH_EVERY = Duration.ofSeconds(30);
+    private static final Duration PUBLISH_INTERVAL = Duration.ofSeconds(30);
 
     /** How long a poll counts. A decider needs at least as long to turn to Kafka. */
-    private static final Duration POLL_HOLDS = Duration.ofSeconds(5);
+    private static final Duration POLL_VALIDITY = Duration.ofSeconds(5);
 
     /** How long a cluster is probed at the full rate after a change or a failure. */
-    private static final Duration DISTURBANCE_HOLDS = Duration.ofSeconds(10);
+    private static final Duration DISTURBANCE_DURATION = Duration.ofSeconds(10);
 
     /** How long the monitor saves CPU time after an overload, which would otherwise return. */
-    private static final Duration OVERLOAD_HOLDS = Duration.ofSeconds(30);
+    private static final Duration OVERLOAD_DURATION = Duration.ofSeconds(30);
 
     private final Map<String, String> deciders = new ConcurrentHashMap<>();
     private final Map<String, Poll> polls = new ConcurrentHashMap<>();
@@ -152,7 +152,7 @@ public final class Demand {
         Long published = publishedAt.get(subject);
         if (!mayDependOnKafka(cluster, now)
                 && published != null
-                && now - published < PUBLISH_EVERY.toNanos()) {
+                && now - published < PUBLISH_INTERVAL.toNanos()) {
             return false;
         }
         publishedAt.put(subject, now);
@@ -178,18 +178,18 @@ public final class Demand {
     private boolean isRationed(String cluster, long now) {
         Long overloaded = overloadedAt;
         return overloaded != null
-                && now - overloaded <= OVERLOAD_HOLDS.toNanos()
+                && now - overloaded <= OVERLOAD_DURATION.toNanos()
                 && !failingPrimaries.contains(cluster);
     }
 
     private boolean isDisturbed(String cluster, long now) {
         Long disturbed = disturbedAt.get(cluster);
-        return disturbed != null && now - disturbed <= DISTURBANCE_HOLDS.toNanos();
+        return disturbed != null && now - disturbed <= DISTURBANCE_DURATION.toNanos();
     }
 
     private @Nullable Poll decidersPoll(String cluster, long now) {
         String decider = deciders.get(cluster);
         Poll poll = decider == null ? null : polls.get(decider);
-        return poll != null && now - poll.at() <= POLL_HOLDS.toNanos() ? poll : null;
+        return poll != null && now - poll.at() <= POLL_VALIDITY.toNanos() ? poll : null;
     }
 }

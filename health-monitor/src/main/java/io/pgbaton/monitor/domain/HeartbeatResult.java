@@ -21,14 +21,14 @@ public record HeartbeatResult(
 
     private static final String READ_ONLY = "25006";
     private static final String DISK_FULL = "53100";
-    private static final String SHUT = "57P03";
+    private static final String CANNOT_CONNECT_NOW = "57P03";
 
     /**
      * Returns whether the server rejected the connection because it is starting up or shutting
      * down.
      */
     boolean cannotConnectNow() {
-        return label.equals(SHUT);
+        return label.equals(CANNOT_CONNECT_NOW);
     }
 
     /** Classifies a failed heartbeat as read-only, disk full, unanswered, or any other failure. */

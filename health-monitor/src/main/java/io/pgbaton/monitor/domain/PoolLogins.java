@@ -66,7 +66,7 @@ public record PoolLogins(
                             concerns(user, failure),
                             failed.detail(),
                             worked);
-            case ProbeResult.NotProbed not -> new PoolLogins(null, true, not.trouble(), worked);
+            case ProbeResult.NotProbed not -> new PoolLogins(null, true, not.problem(), worked);
             case ProbeResult.Answered _, ProbeResult.Unchanged _ -> this;
         };
     }

@@ -20,9 +20,9 @@ public sealed interface ProbeResult {
      * The probe was not attempted because of a problem on the monitor's side, so there is no
      * evidence about the node.
      *
-     * @param trouble the problem and its remedy
+     * @param problem the problem and its remedy
      */
-    record NotProbed(String trouble) implements ProbeResult {}
+    record NotProbed(String problem) implements ProbeResult {}
 
     /**
      * The node responded with its state.

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignificantChange {
 
     /** The age of a WAL receiver's last message from which a decider counts it as cut off. */
-    private static final long HEARD_MILLIS = 2000;
+    private static final long CUT_OFF_MILLIS = 2000;
 
     private SignificantChange() {}
 
@@ -69,7 +69,7 @@ public final class SignificantChange {
     private static boolean hears(NodeState state) {
         Receiver receiver = state.receiver();
         Long age = receiver == null ? null : receiver.lastMessageAgeMillis();
-        return age != null && age <= HEARD_MILLIS;
+        return age != null && age <= CUT_OFF_MILLIS;
     }
 
     private static @Nullable HeartbeatOutcome heartbeat(NodeObserved seen) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SilenceDeadline(Duration silence, Duration timeout) {
 
-    private static final int SHORTEST_PART = 4;
+    private static final int MIN_PART = 4;
 
     /**
      * The approximate number of round trips that a new connection with TLS and SCRAM needs,
@@ -72,6 +72,6 @@ public record SilenceDeadline(Duration silence, Duration timeout) {
     }
 
     private long shortest() {
-        return timeout.toNanos() / SHORTEST_PART;
+        return timeout.toNanos() / MIN_PART;
     }
 }

@@ -13,11 +13,11 @@ public record SlowestAnswer(Duration latency, long nanos) {
     /** The value before the node's first answer. */
     public static final SlowestAnswer NONE = new SlowestAnswer(Duration.ZERO, 0);
 
-    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+    private static final Duration RETENTION = Duration.ofSeconds(10);
 
     /** Returns the slowest recent answer after one more has arrived. */
     public SlowestAnswer after(Duration next, long now) {
-        return next.compareTo(latency) >= 0 || now - nanos > REMEMBERED.toNanos()
+        return next.compareTo(latency) >= 0 || now - nanos > RETENTION.toNanos()
                 ? new SlowestAnswer(next, now)
                 : this;
     }

@@ -50,13 +50,13 @@ class PoolLoginsTest {
         PoolLogins worked = after(PoolLogins.NONE, null);
 
         // When
-        PoolObserved.Logins told =
+        PoolObserved.Logins reported =
                 after(worked, refusal("FATAL: SASL authentication failed"))
                         .addTo(seen(List.of()), "m")
                         .logins();
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(
                         new PoolObserved.Logins(
                                 ProbeOutcome.REJECTED,
@@ -69,13 +69,13 @@ class PoolLoginsTest {
     @CsvSource({"SILENT, SILENT", "REJECTED, REJECTED", "RESTARTING, RESTARTING"})
     void shouldReportAFailureThatBlocksAllLogins(Kind kind, ProbeOutcome outcome) {
         // When
-        PoolObserved.Logins told =
+        PoolObserved.Logins reported =
                 after(PoolLogins.NONE, new NodeException(kind, null, "too many connections"))
                         .addTo(seen(List.of()), "m")
                         .logins();
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(new PoolObserved.Logins(outcome, false, 0, "too many connections"));
     }
 

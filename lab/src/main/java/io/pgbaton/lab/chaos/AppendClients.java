@@ -29,9 +29,9 @@ final class AppendClients implements AutoCloseable {
     private static final int IN_USE = 8;
 
     private static final int RETIREMENT = 40;
-    private static final Duration THINK = Duration.ofMillis(80);
-    private static final Duration AFTER_FAILED_CONNECT = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(25);
+    private static final Duration THINK_TIME = Duration.ofMillis(80);
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private final History history;
     private final int firstList;
@@ -65,8 +65,8 @@ final class AppendClients implements AutoCloseable {
     }
 
     /** Waits until each client has received the given number of additional responses. */
-    void awaitAnswers(int more, Duration patience) {
-        awaitAnswers(afterwards(more), patience);
+    void awaitAnswers(int more, Duration timeout) {
+        awaitAnswers(afterwards(more), timeout);
     }
 
     /** Returns each client's current response count plus the given number. */
@@ -75,10 +75,10 @@ final class AppendClients implements AutoCloseable {
     }
 
     /** Waits until each client's response count has reached its target. */
-    void awaitAnswers(List<Integer> enough, Duration patience) {
+    void awaitAnswers(List<Integer> enough, Duration timeout) {
         Await.until(
                 "every client to receive responses",
-                patience,
+                timeout,
                 () ->
                         IntStream.range(0, enough.size())
                                 .allMatch(i -> answered.get(i).get() >= enough.get(i)));
@@ -89,7 +89,7 @@ final class AppendClients implements AutoCloseable {
         stopping = true;
         threads.forEach(LockSupport::unpark);
         Await.until(
-                "the clients to stop", PATIENCE, () -> threads.stream().noneMatch(Thread::isAlive));
+                "the clients to stop", TIMEOUT, () -> threads.stream().noneMatch(Thread::isAlive));
     }
 
     @Override
@@ -112,12 +112,12 @@ final class AppendClients implements AutoCloseable {
                     connected = once(lists, random);
                     if (connected) {
                         mine.incrementAndGet();
-                        LockSupport.parkNanos(THINK.toNanos());
+                        LockSupport.parkNanos(THINK_TIME.toNanos());
                     }
                 }
             } catch (SQLException e) {
                 // The connection attempt failed. Errors of operations are already in the history.
-                LockSupport.parkNanos(AFTER_FAILED_CONNECT.toNanos());
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
             }
         }
     }

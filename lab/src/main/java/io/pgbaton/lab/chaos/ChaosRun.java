@@ -37,9 +37,9 @@ import java.util.stream.Collectors;
  */
 public final class ChaosRun {
     /** The number of rounds between verifications of all writes that were ever acknowledged. */
-    private static final int LOOKED_AT_EACH = 25;
+    private static final int ROUNDS_PER_VERIFICATION = 25;
 
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
 
     private final Supplier<Lab> labs;
     private final FaultPlan plan;
@@ -75,7 +75,7 @@ public final class ChaosRun {
                 if (lab.plan().has(LabPlan.Extra.BUSY)) {
                     BusyLoad.prepare(lab);
                 }
-                lab.settle(CALM);
+                lab.settle(SETTLE_TIMEOUT);
                 try (BusyLoad _ = BusyLoad.start(lab)) {
                     next = on(lab, next);
                 }
@@ -134,7 +134,7 @@ public final class ChaosRun {
             if (result.outcome() == Outcome.STUCK) {
                 return i + 1;
             }
-            if ((i + 1) % LOOKED_AT_EACH == 0 && !verifyEarlierRounds(lab, earlierRounds, etcd)) {
+            if ((i + 1) % ROUNDS_PER_VERIFICATION == 0 && !verifyEarlierRounds(lab, earlierRounds, etcd)) {
                 earlierRounds = new EarlierRounds();
             }
         }
@@ -178,7 +178,7 @@ public final class ChaosRun {
                                 .formatted(
                                         round + 1,
                                         plan.rounds().get(round),
-                                        e instanceof LabFailure told ? told.what() : e,
+                                        e instanceof LabFailure reported ? reported.what() : e,
                                         RunFolder.seenFromOutside(lab.run().logs()))));
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * the hosts, etcd and the nodes directly, without relying on pgbaton's reports.
  */
 final class ClusterHealth {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Lab lab;
     private final EtcdJsonClient etcd;
@@ -51,7 +51,7 @@ final class ClusterHealth {
             Await.until(
                     "the cluster to be healthy",
                     lab.plan().rejoinTimeout(),
-                    LOOK,
+                    POLL_INTERVAL,
                     () -> {
                         missing[0] = missing().orElse("nothing");
                         return missing[0].equals("nothing");

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * faults take time to inject. Single use.
  */
 final class FaultSchedule {
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final List<Planned> waiting = new ArrayList<>();
     private final List<Struck> struck = new ArrayList<>();
@@ -121,7 +121,7 @@ final class FaultSchedule {
 
     private static void pause(long mostNanos) {
         try {
-            Thread.sleep(Duration.ofNanos(Math.clamp(mostNanos, 0, LOOK.toNanos())));
+            Thread.sleep(Duration.ofNanos(Math.clamp(mostNanos, 0, POLL_INTERVAL.toNanos())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LabFailure("interrupted in the middle of a round", "Run it again.", e);

@@ -78,23 +78,23 @@ record Lists(Connection connection, History history, int client, Route route) {
         boolean asked = false;
         try {
             connection.setAutoCommit(false);
-            AnsweringServer place = null;
+            AnsweringServer server = null;
             try (PreparedStatement append = connection.prepareStatement(APPEND)) {
                 for (int list : lists) {
                     append.setInt(1, list);
                     append.setLong(2, id);
                     try (ResultSet row = append.executeQuery()) {
                         row.next();
-                        place = place(row);
+                        server = place(row);
                     }
                 }
             }
             asked = true;
             connection.commit();
-            if (place == null) {
+            if (server == null) {
                 throw new IllegalArgumentException("an append to no list");
             }
-            history.appended(id, place);
+            history.appended(id, server);
             return true;
         } catch (SQLException e) {
             // A transaction whose COMMIT was never sent is rolled back, whatever the error.

@@ -26,12 +26,12 @@ final class Load implements AutoCloseable {
     private static final int POOLED_PER_SECOND = 60;
     private static final int DIRECT_PER_SECOND = 20;
     private static final int APPENDING = 2;
-    private static final int ANSWERS = 3;
+    private static final int FIRST_RESPONSES = 3;
 
     /** The socket timeout in seconds, after which a client gives up and reconnects. */
-    private static final String POOL_PATIENCE_S = "20";
+    private static final String POOL_TIMEOUT_SECONDS = "20";
 
-    private static final String DIRECT_PATIENCE_S = "5";
+    private static final String DIRECT_TIMEOUT_SECONDS = "5";
 
     private final LoadClient pooled;
     private final LoadClient direct;
@@ -50,11 +50,11 @@ final class Load implements AutoCloseable {
      * @param firstList see {@link AppendClients}
      */
     static Load start(Lab lab, Supplier<String> primary, History history, int firstList) {
-        Connector pool = () -> lab.pgbouncer().connect(patience(POOL_PATIENCE_S));
+        Connector pool = () -> lab.pgbouncer().connect(patience(POOL_TIMEOUT_SECONDS));
         Connector straight =
                 () ->
                         lab.node(primary.get())
-                                .connect(Role.APP, "orders", patience(DIRECT_PATIENCE_S));
+                                .connect(Role.APP, "orders", patience(DIRECT_TIMEOUT_SECONDS));
         try (Connection connection = pool.connect()) {
             Lists.makeTable(connection);
         } catch (SQLException e) {
@@ -85,24 +85,24 @@ final class Load implements AutoCloseable {
      * Waits until the append clients have received responses. The inserting clients already have
      * when {@link #start} returns.
      */
-    void awaitBegin(Duration patience) {
-        appends.awaitAnswers(ANSWERS, patience);
+    void awaitBegin(Duration timeout) {
+        appends.awaitAnswers(FIRST_RESPONSES, timeout);
     }
 
     /** Waits until all clients have completed several more operations. */
-    void awaitService(Duration patience) {
-        List<Integer> answers = appends.afterwards(ANSWERS);
+    void awaitService(Duration timeout) {
+        List<Integer> answers = appends.afterwards(FIRST_RESPONSES);
         long pool = pooled.acknowledgedCount() + POOLED_PER_SECOND / 4;
         long straight = direct.acknowledgedCount() + DIRECT_PER_SECOND / 4;
         Await.until(
                 "the clients of the pool to be served",
-                patience,
+                timeout,
                 () -> pooled.acknowledgedCount() >= pool);
         Await.until(
                 "the clients that connect directly to be served",
-                patience,
+                timeout,
                 () -> direct.acknowledgedCount() >= straight);
-        appends.awaitAnswers(answers, patience);
+        appends.awaitAnswers(answers, timeout);
     }
 
     /** Returns whether the pool's clients have been served within the last second. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 final class RefusalCheck {
     /** The refusal reasons that concern nodes. All others would require an operator's action. */
-    private static final Set<String> OF_NODES =
+    private static final Set<String> NODE_REASONS =
             Set.of(
                     "too-few-reachable",
                     "too-few-revoked",
@@ -26,7 +26,7 @@ final class RefusalCheck {
                     "waiting-for-primary",
                     "waiting-for-replay");
 
-    private static final Pattern AWAY =
+    private static final Pattern UNREACHABLE =
             Pattern.compile(
                     "unreachable|connection refused|did not answer", Pattern.CASE_INSENSITIVE);
 
@@ -41,7 +41,7 @@ final class RefusalCheck {
     static List<Violation> check(Collection<Refusal> refusals, Set<String> broken) {
         List<Violation> found = new ArrayList<>();
         for (Refusal refusal : refusals) {
-            if (!OF_NODES.contains(refusal.veto())) {
+            if (!NODE_REASONS.contains(refusal.veto())) {
                 found.add(untrue(refusal, "nothing in this run justifies that reason"));
             } else if (broken.isEmpty()) {
                 found.add(untrue(refusal, "no fault affected a node"));
@@ -49,7 +49,7 @@ final class RefusalCheck {
             refusal.nodes()
                     .forEach(
                             (node, reason) -> {
-                                if (AWAY.matcher(reason).find() && !broken.contains(node)) {
+                                if (UNREACHABLE.matcher(reason).find() && !broken.contains(node)) {
                                     found.add(untrue(refusal, "no fault affected " + node));
                                 }
                             });

@@ -50,7 +50,7 @@ final class Round {
     private final EarlierRounds earlierRounds;
     private final PendingStarts pendingStarts;
     private final EtcdJsonClient etcd;
-    private final Path folder;
+    private final Path directory;
     private final List<Violation> violations = new ArrayList<>();
 
     /**
@@ -71,7 +71,7 @@ final class Round {
         this.earlierRounds = earlierRounds;
         this.pendingStarts = pendingStarts;
         this.etcd = new EtcdJsonClient(lab);
-        this.folder =
+        this.directory =
                 lab.run().make(lab.run().folder().resolve("chaos").resolve("round-" + number));
     }
 
@@ -83,7 +83,7 @@ final class Round {
     RoundResult run() {
         pendingStarts.await(planned);
         Topology before = etcd.get(Key.topology(LabClusterFile.CLUSTER)).orElseThrow();
-        try (History history = new History(folder.resolve("history.jsonl.gz"));
+        try (History history = new History(directory.resolve("history.jsonl.gz"));
                 TopologyWatch watch = new TopologyWatch(etcd, before, history::note);
                 Load load =
                         Load.start(
@@ -143,7 +143,7 @@ final class Round {
                     healing,
                     judgement,
                     violations,
-                    folder);
+                    directory);
         }
     }
 

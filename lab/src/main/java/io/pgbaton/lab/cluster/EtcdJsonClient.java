@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * linearizable, and go to the first member that responds.
  */
 public final class EtcdJsonClient {
-    private static final int PATIENCE_MS = 1000;
+    private static final int TIMEOUT_MS = 1000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<String> endpoints;
@@ -127,8 +127,8 @@ public final class EtcdJsonClient {
         if (tls != null && connection instanceof HttpsURLConnection secured) {
             secured.setSSLSocketFactory(tls.getSocketFactory());
         }
-        connection.setConnectTimeout(PATIENCE_MS);
-        connection.setReadTimeout(PATIENCE_MS);
+        connection.setConnectTimeout(TIMEOUT_MS);
+        connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestMethod("POST");
         connection.setDoOutput(true);
         try (var body = connection.getOutputStream()) {

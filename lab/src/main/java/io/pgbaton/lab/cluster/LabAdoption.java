@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * would.
  */
 public final class LabAdoption {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private LabAdoption() {}
 
@@ -37,7 +37,7 @@ public final class LabAdoption {
         if (lab.plan().pgbouncer()) {
             Await.until(
                     "the pool to route to the primary",
-                    PATIENCE,
+                    TIMEOUT,
                     () ->
                             etcd.get(Key.pool(LabClusterFile.CLUSTER, "rw"))
                                     .filter(pool -> pool.epoch().compareTo(Epoch.FIRST) >= 0)
@@ -82,7 +82,7 @@ public final class LabAdoption {
         try {
             Await.until(
                     "pgbaton to adopt the cluster",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> etcd.get(Key.topology(cluster)).isPresent());
         } catch (LabFailure e) {
             throw refused;

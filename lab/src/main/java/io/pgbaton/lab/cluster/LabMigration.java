@@ -9,7 +9,7 @@ import java.time.Duration;
 /** Migrates the lab's cluster between Patroni and pgbaton with the {@code pgbaton} command. */
 public record LabMigration(Lab lab) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     /** Runs {@code migrate from-patroni}, and returns its output. */
     public String fromPatroni() {
@@ -36,7 +36,7 @@ public record LabMigration(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         Await.until(
                 "all standbys to stream, with synchronous replication",
-                PATIENCE,
+                TIMEOUT,
                 Duration.ofMillis(250),
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))

@@ -69,6 +69,6 @@ public record SmallCluster(String name, List<PostgresServer> nodes, PgBouncerSer
     private static void introduce(Lab lab, String host, String address) {
         lab.names().assign(Map.of(address, host));
         lab.dns().resolve(host, address);
-        lab.certificates().issue(host, Set.of(LabNames.of(host)), Certificates.LIFE);
+        lab.certificates().issue(host, Set.of(LabNames.of(host)), Certificates.VALIDITY);
     }
 }

@@ -17,7 +17,7 @@ import java.time.Duration;
 
 /** Checks the copies of the topology with which the nodes start while etcd is down. */
 public final class StoredTopologies {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private StoredTopologies() {}
 
@@ -26,7 +26,7 @@ public final class StoredTopologies {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
         Await.until(
                 "the decider to store the topology on every node",
-                PATIENCE,
+                TIMEOUT,
                 Duration.ofMillis(200),
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))

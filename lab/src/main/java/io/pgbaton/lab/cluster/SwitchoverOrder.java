@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * would use CPU and distort the measurement.
  */
 public final class SwitchoverOrder {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private SwitchoverOrder() {}
 
@@ -69,7 +69,7 @@ public final class SwitchoverOrder {
     /** Waits until the latest switchover request has finished. */
     public static SwitchoverRequest awaitEnd(Lab lab) {
         EtcdJsonClient etcd = new EtcdJsonClient(lab);
-        Await.until("the switchover to finish", PATIENCE, () -> ended(etcd));
+        Await.until("the switchover to finish", TIMEOUT, () -> ended(etcd));
         return etcd.get(Key.switchover(LabClusterFile.CLUSTER)).orElseThrow();
     }
 

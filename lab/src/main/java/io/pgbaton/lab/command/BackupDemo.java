@@ -33,14 +33,14 @@ final class BackupDemo {
      */
     private static final Duration NOTICE = Duration.ofSeconds(10);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final Lab lab;
-    private final MarkerRows orders;
+    private final MarkerRows markerRows;
 
     private BackupDemo(Lab lab) {
         this.lab = lab;
-        this.orders = new MarkerRows(lab);
+        this.markerRows = new MarkerRows(lab);
     }
 
     /** Starts a lab with WAL archiving, a backup-scheduler and one pool. */
@@ -72,21 +72,21 @@ final class BackupDemo {
     private boolean told() {
         backup();
         String old = lab.primary().orElseThrow().name();
-        orders.create();
-        orders.commit("first");
+        markerRows.create();
+        markerRows.commit("first");
         Screen.say("committed the first row on " + old + "; killing its host");
         lab.kill(old);
-        Await.until("another primary", PATIENCE, () -> lab.primary().isPresent());
-        orders.await("first");
+        Await.until("another primary", TIMEOUT, () -> lab.primary().isPresent());
+        markerRows.await("first");
         Instant between = Instant.now().truncatedTo(ChronoUnit.MICROS);
-        orders.commit("second");
+        markerRows.commit("second");
         Screen.say(
                 "%s is the new primary and has committed the second row; the recovery target between the two commits is %s"
                         .formatted(lab.primary().orElseThrow().name(), between));
         show("drill", "now");
-        show("restore", "--to", orders.folder().toString(), "--time", between.toString());
+        show("restore", "--to", markerRows.folder().toString(), "--time", between.toString());
         show("backup", "list");
-        List<String> found = orders.restored();
+        List<String> found = markerRows.restored();
         boolean good = found.equals(List.of("first"));
         Screen.say(
                 "the restored copy has %s: %s"
@@ -102,9 +102,9 @@ final class BackupDemo {
     private boolean back() {
         try (LoadClient load =
                 LoadClient.start(() -> lab.pgbouncer().connect(new Properties()), 4, 100)) {
-            Await.until("clients to write", PATIENCE, () -> load.acknowledgedCount() > 100);
+            Await.until("clients to write", TIMEOUT, () -> load.acknowledgedCount() > 100);
             Instant before = Instant.now().truncatedTo(ChronoUnit.MICROS);
-            orders.drop();
+            markerRows.drop();
             Screen.say("dropped the table while clients write, to simulate a mistake");
             show(
                     "restore",
@@ -116,10 +116,10 @@ final class BackupDemo {
             long then = load.acknowledgedCount();
             Await.until(
                     "clients to write again",
-                    PATIENCE,
+                    TIMEOUT,
                     () -> load.acknowledgedCount() > then + 100);
         }
-        List<String> found = orders.live();
+        List<String> found = markerRows.live();
         boolean good = found.equals(List.of("first", "second"));
         Screen.say(
                 "clients are writing again through the same PgBouncer; the table has %s: %s"
@@ -141,7 +141,7 @@ final class BackupDemo {
         var key = BackupKeys.run(LabClusterFile.CLUSTER, RunKind.BACKUP);
         Await.until(
                 "the backup scheduled for " + due,
-                PATIENCE,
+                TIMEOUT,
                 () -> etcd.get(key).filter(BackupRun::hasEnded).isPresent());
         BackupRun run = etcd.get(key).orElseThrow();
         Screen.say(
@@ -152,8 +152,8 @@ final class BackupDemo {
                                 run.answer()));
     }
 
-    private void show(String... words) {
-        Screen.say("pgbaton " + String.join(" ", words));
-        Screen.show(LabAdoption.cli(lab, words));
+    private void show(String... command) {
+        Screen.say("pgbaton " + String.join(" ", command));
+        Screen.show(LabAdoption.cli(lab, command));
     }
 }

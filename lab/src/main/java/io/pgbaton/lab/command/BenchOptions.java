@@ -13,7 +13,7 @@ final class BenchOptions {
     /** The default of {@code failover.silence}, and the lab's {@code wal_receiver_timeout}. */
     private static final int DEFAULT_MILLIS = 3000;
 
-    private static final int LEAST_MILLIS = 1000;
+    private static final int MIN_MILLIS = 1000;
 
     @Option(
             names = "--runs",
@@ -64,10 +64,10 @@ final class BenchOptions {
     }
 
     private static void requireLongEnough(String option, int millis) {
-        if (millis < LEAST_MILLIS) {
+        if (millis < MIN_MILLIS) {
             throw new LabFailure(
                     "%s %dms is too short".formatted(option, millis),
-                    "Specify " + LEAST_MILLIS + "ms or more.");
+                    "Specify " + MIN_MILLIS + "ms or more.");
         }
     }
 

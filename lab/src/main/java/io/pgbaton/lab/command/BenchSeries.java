@@ -24,7 +24,7 @@ record BenchSeries(Lab lab, BenchedManager manager, BenchFailure failure, boolea
     static final int CONNECTIONS = 4;
     static final int PER_SECOND = 200;
 
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
 
     /** A JVM caches an address for 30 s, and PgBouncer for 15 s. */
     private static final Duration DNS_CACHES = Duration.ofSeconds(30);
@@ -91,7 +91,7 @@ record BenchSeries(Lab lab, BenchedManager manager, BenchFailure failure, boolea
 
     private void awaitCalm() {
         manager.awaitHealth(lab);
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
     }
 
     private DrillOutcome drill(FailoverDrill.Trigger trigger) {
@@ -105,7 +105,7 @@ record BenchSeries(Lab lab, BenchedManager manager, BenchFailure failure, boolea
                         Duration.ofSeconds(1),
                         () -> System.nanoTime() - expired >= 0);
             }
-            return drill.run(FailoverDrill.Listener.NOBODY);
+            return drill.run(FailoverDrill.Listener.NONE);
         } finally {
             if (dnsDown) {
                 lab.dns().set(DnsServer.Mode.ANSWERING);

@@ -132,7 +132,7 @@ public final class ChaosCommand implements Callable<Integer> {
         line.append(options.nodes() == 3 ? "" : " --nodes " + options.nodes());
         line.append(options.tls() ? " --tls" : "").append(options.busyOptions());
         line.append(
-                options.postgres() == PostgresPrograms.USUAL
+                options.postgres() == PostgresPrograms.DEFAULT_VERSION
                         ? ""
                         : " --postgres " + options.postgres());
         return line.toString();

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         description = "Start a lab, kill the primary's host under load, and show the failover.")
 public final class DemoCommand implements Callable<Integer> {
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     private static final int CONNECTIONS = 4;
     private static final int PER_SECOND = 200;
     private static final Duration REPORTED_DOWN = Duration.ofSeconds(15);
@@ -124,7 +124,7 @@ public final class DemoCommand implements Callable<Integer> {
         options.adopt(lab, "15m");
         Screen.show(LabAdoption.cli(lab, "status"));
         Screen.say("waiting for the newly started JVMs to become idle");
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
         return backup ? BackupDemo.tell(lab) : upgrade ? UpgradeDemo.tell(lab) : drill(lab);
     }
 

@@ -35,16 +35,16 @@ final class JsonFile {
         if (path == null) {
             return;
         }
-        Path folder = path.toAbsolutePath().getParent();
+        Path directory = path.toAbsolutePath().getParent();
         if (Files.isDirectory(path)) {
             throw new LabFailure("--json " + path + " is a directory", "Specify a file.");
         }
-        if (folder == null || !Files.isDirectory(folder) || !Files.isWritable(folder)) {
+        if (directory == null || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
             throw new LabFailure(
                     "--json "
                             + path
                             + " cannot be written: "
-                            + folder
+                            + directory
                             + " is not a writable directory",
                     "Create the directory, or choose another path.");
         }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Start, inspect and stop a local test cluster (the lab), and inject failures into it.")
 public final class LabCommand {
-    private static final Duration CALM = Duration.ofSeconds(5);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(5);
 
     @Command(description = "Start a lab and leave it running.")
     int up(@Mixin LabOptions options) {
@@ -25,7 +25,7 @@ public final class LabCommand {
         try {
             lab.publish();
             options.adopt(lab, "15m");
-            lab.settle(CALM);
+            lab.settle(SETTLE_TIMEOUT);
             lab.keep();
         } catch (RuntimeException e) {
             lab.close();

@@ -56,7 +56,7 @@ final class LabOptions {
             names = "--postgres",
             paramLabel = "15|16|17|18|19",
             description = "PostgreSQL major version (default: 17).")
-    private int postgres = PostgresPrograms.USUAL;
+    private int postgres = PostgresPrograms.DEFAULT_VERSION;
 
     /**
      * Configures a lab for the requested PostgreSQL version.

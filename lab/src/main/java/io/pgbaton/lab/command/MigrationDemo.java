@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  */
 final class MigrationDemo {
 
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     private static final int CONNECTIONS = 4;
     private static final int PER_SECOND = 200;
     private static final String ROW = "%-32s %10s %18s %13s%n";
@@ -74,11 +74,11 @@ final class MigrationDemo {
 
     /** Measures a failover, and returns the old primary. */
     private String killPrimary(String manager) {
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
         Screen.say("killing the primary's host under " + manager + ", while clients write");
         try (FailoverDrill drill =
                 FailoverDrill.measuring(lab, CONNECTIONS, PER_SECOND, Lab::kill)) {
-            DrillOutcome outcome = drill.run(FailoverDrill.Listener.NOBODY);
+            DrillOutcome outcome = drill.run(FailoverDrill.Listener.NONE);
             good &= outcome.good();
             addRow(
                     "primary killed under " + manager,
@@ -120,7 +120,7 @@ final class MigrationDemo {
 
     private static void awaitWrites(LoadClient load) {
         long enough = load.acknowledgedCount() + PER_SECOND;
-        Await.until("the clients to write", CALM, () -> load.acknowledgedCount() >= enough);
+        Await.until("the clients to write", SETTLE_TIMEOUT, () -> load.acknowledgedCount() >= enough);
     }
 
     private void addRow(String name, LoadReport load, String lost) {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class PatroniDemo {
 
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     private static final int CONNECTIONS = 4;
     private static final int PER_SECOND = 200;
 
@@ -48,7 +48,7 @@ final class PatroniDemo {
         LabAdoption.adopt(lab, "0s");
         Screen.show(LabAdoption.cli(lab, "status"));
         Screen.say("waiting for the newly started JVMs to become idle");
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
         boolean moved =
                 drill(
                         lab,
@@ -62,10 +62,10 @@ final class PatroniDemo {
     }
 
     private static boolean drill(
-            Lab lab, String what, FailoverDrill.Trigger blow, Supplier<EventPrinter> printers)
+            Lab lab, String what, FailoverDrill.Trigger trigger, Supplier<EventPrinter> printers)
             throws InterruptedException {
         Screen.say(what);
-        try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND, blow)) {
+        try (FailoverDrill drill = new FailoverDrill(lab, CONNECTIONS, PER_SECOND, trigger)) {
             DrillOutcome outcome;
             try (EventPrinter printer = printers.get()) {
                 outcome = drill.run(printer);

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
             "primary's host under load. Each cluster has TLS, host names and a PgBouncer."
         })
 final class RestCommand implements Callable<Integer> {
-    private static final int MOST = 50;
+    private static final int MAX_CLUSTERS = 50;
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -107,15 +107,15 @@ final class RestCommand implements Callable<Integer> {
                 .with(LabPlan.Extra.TLS_TO_NODES)
                 .with(LabPlan.Extra.EQUAL_PRIORITIES)
                 .names()
-                .jvmOption(ServiceKind.FAILOVER_COORDINATOR, "-Dpgbaton.fleet.most=" + 2 * MOST);
+                .jvmOption(ServiceKind.FAILOVER_COORDINATOR, "-Dpgbaton.fleet.most=" + 2 * MAX_CLUSTERS);
     }
 
     /** Returns the requested number of clusters, including the lab's main one. */
     private int clusters() {
         int number = clusters.matches("\\d{1,3}") ? Integer.parseInt(clusters) : 0;
-        if (number < 1 || number > MOST) {
+        if (number < 1 || number > MAX_CLUSTERS) {
             throw new LabFailure(
-                    "--clusters " + clusters + ": specify a number from 1 to " + MOST, "");
+                    "--clusters " + clusters + ": specify a number from 1 to " + MAX_CLUSTERS, "");
         }
         return number;
     }

@@ -18,7 +18,7 @@ import java.time.Duration;
  */
 final class SitesDemo {
     private static final int ROUND_TRIP_MS = 20;
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
 
     private final Lab lab;
     private final SitesCluster cluster;
@@ -53,7 +53,7 @@ final class SitesDemo {
         Screen.say("at each site: pgbaton apply -f cluster.yaml --site NAME");
         cluster.adopt();
         Screen.say("waiting for the newly started JVMs to become idle");
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
         try (SiteClients clients = SiteClients.at(lab, Site.values())) {
             clients.awaitWrites();
             Screen.say("clients write through the pools of both sites");
@@ -115,7 +115,7 @@ final class SitesDemo {
             String primary = cluster.awaitWhole().primary();
             Await.until(
                     "site a to report that its nodes replicate from the new primary",
-                    CALM,
+                    SETTLE_TIMEOUT,
                     () ->
                             cluster.etcd(Site.A)
                                     .get(Key.siteReport(LabClusterFile.CLUSTER))
@@ -143,12 +143,12 @@ final class SitesDemo {
         return lab.node(cluster.topology(Site.B).primary());
     }
 
-    private void show(Site site, String... words) {
-        announce(site, words);
-        Screen.show(cluster.cli(site, words));
+    private void show(Site site, String... command) {
+        announce(site, command);
+        Screen.show(cluster.cli(site, command));
     }
 
-    private static void announce(Site site, String... words) {
-        Screen.say("at site %s: pgbaton %s".formatted(site.label(), String.join(" ", words)));
+    private static void announce(Site site, String... command) {
+        Screen.say("at site %s: pgbaton %s".formatted(site.label(), String.join(" ", command)));
     }
 }

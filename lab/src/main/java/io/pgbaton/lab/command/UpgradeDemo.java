@@ -25,7 +25,7 @@ import java.util.Properties;
  */
 final class UpgradeDemo {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int CONNECTIONS = 4;
     private static final int PER_SECOND = 200;
 
@@ -50,7 +50,7 @@ final class UpgradeDemo {
         try (LoadClient load =
                 LoadClient.start(
                         () -> lab.pgbouncer().connect(new Properties()), CONNECTIONS, PER_SECOND)) {
-            Await.until("clients to write", PATIENCE, () -> load.acknowledgedCount() > PER_SECOND);
+            Await.until("clients to write", TIMEOUT, () -> load.acknowledgedCount() > PER_SECOND);
             show("major-upgrade", "start", "--to", Integer.toString(PostgresPrograms.NEXT));
             show("major-upgrade", "status");
             List<String> steps =
@@ -73,7 +73,7 @@ final class UpgradeDemo {
         show("major-upgrade", step);
         long then = load.acknowledgedCount();
         Await.until(
-                "clients to write", PATIENCE, () -> load.acknowledgedCount() > then + PER_SECOND);
+                "clients to write", TIMEOUT, () -> load.acknowledgedCount() > then + PER_SECOND);
         LoadReport report = load.report(began);
         Screen.say(report.sentence() + "; they write to PostgreSQL " + version());
         return report.flawless();
@@ -102,8 +102,8 @@ final class UpgradeDemo {
         }
     }
 
-    private void show(String... words) {
-        Screen.say("pgbaton " + String.join(" ", words));
-        Screen.show(LabAdoption.cli(lab, words));
+    private void show(String... command) {
+        Screen.say("pgbaton " + String.join(" ", command));
+        Screen.show(LabAdoption.cli(lab, command));
     }
 }

@@ -24,7 +24,7 @@ final class Tun {
     private static final short PACKETS_ONLY = 0x0001 | 0x1000;
     private static final int REQUEST_SIZE = 40;
     private static final int NAME_SIZE = 16;
-    private static final int LONGEST = 1 << 16;
+    private static final int MAX_LENGTH = 1 << 16;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final MethodHandle OPEN =
@@ -37,8 +37,8 @@ final class Tun {
             function("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG), 3);
 
     private final int file;
-    private final MemorySegment in = Arena.ofAuto().allocate(LONGEST);
-    private final MemorySegment out = Arena.ofAuto().allocate(LONGEST);
+    private final MemorySegment in = Arena.ofAuto().allocate(MAX_LENGTH);
+    private final MemorySegment out = Arena.ofAuto().allocate(MAX_LENGTH);
 
     private Tun(int file) {
         this.file = file;
@@ -65,7 +65,7 @@ final class Tun {
     /** Waits for the next packet and returns it. */
     byte[] read() {
         try {
-            long length = (long) READ.invokeExact(file, in, (long) LONGEST);
+            long length = (long) READ.invokeExact(file, in, (long) MAX_LENGTH);
             if (length < 0) {
                 throw new IllegalStateException("cannot read from the TUN device");
             }

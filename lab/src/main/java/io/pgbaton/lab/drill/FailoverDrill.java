@@ -45,10 +45,10 @@ import java.util.function.Consumer;
  * </ol>
  */
 public final class FailoverDrill implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK = Duration.ofMillis(100);
-    private static final Duration AFTERWARDS = Duration.ofMillis(1500);
-    private static final Duration BEFORE = Duration.ofMillis(2000);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration LOAD_AFTER = Duration.ofMillis(1500);
+    private static final Duration LOAD_BEFORE = Duration.ofMillis(2000);
     private static final int VANTAGES = 2;
 
     /** The topics that report decisions, which are all that the measurements need. */
@@ -61,8 +61,8 @@ public final class FailoverDrill implements AutoCloseable {
     private final EtcdJsonClient etcd;
     private final int connections;
     private final int perSecond;
-    private final Trigger blow;
-    private final boolean told;
+    private final Trigger trigger;
+    private final boolean reported;
     private final List<Envelope> heard = new CopyOnWriteArrayList<>();
     private final LabEvents feed;
     private volatile Consumer<Envelope> listener = event -> {};
@@ -77,8 +77,8 @@ public final class FailoverDrill implements AutoCloseable {
     }
 
     /** Creates a drill with a trigger other than {@link Lab#kill}. */
-    public FailoverDrill(Lab lab, int connections, int perSecond, Trigger blow) {
-        this(lab, connections, perSecond, blow, WITH_OBSERVATIONS, true);
+    public FailoverDrill(Lab lab, int connections, int perSecond, Trigger trigger) {
+        this(lab, connections, perSecond, trigger, WITH_OBSERVATIONS, true);
     }
 
     /**
@@ -93,20 +93,20 @@ public final class FailoverDrill implements AutoCloseable {
      * Creates a drill for benchmarks. It does not consume the high-volume observations, so as not
      * to affect the measurement.
      */
-    public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Trigger blow) {
-        return new FailoverDrill(lab, connections, perSecond, blow, DECISIONS, true);
+    public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Trigger trigger) {
+        return new FailoverDrill(lab, connections, perSecond, trigger, DECISIONS, true);
     }
 
     private FailoverDrill(
             Lab lab,
             int connections,
             int perSecond,
-            Trigger blow,
+            Trigger trigger,
             Set<Topic> topics,
-            boolean told) {
+            boolean reported) {
         this.lab = lab;
-        this.blow = blow;
-        this.told = told;
+        this.trigger = trigger;
+        this.reported = reported;
         this.etcd = new EtcdJsonClient(lab);
         this.connections = connections;
         this.perSecond = perSecond;
@@ -129,7 +129,7 @@ public final class FailoverDrill implements AutoCloseable {
 
     /** Receives the progress of a drill, for display. */
     public interface Listener {
-        Listener NOBODY = new Listener() {};
+        Listener NONE = new Listener() {};
 
         /** Called when the clients are writing, before the trigger runs. */
         default void before(String primary, long epoch) {}
@@ -162,20 +162,20 @@ public final class FailoverDrill implements AutoCloseable {
                 LoadClient.start(
                         () -> lab.pgbouncer().connect(new Properties()), connections, perSecond)) {
             observer.before(primary.name(), epoch);
-            letRun(load, BEFORE);
+            letRun(load, LOAD_BEFORE);
             Instant killed = Instant.now();
             long killedNanos = System.nanoTime();
-            blow.strike(lab, primary.name());
+            trigger.strike(lab, primary.name());
             observer.killed(primary.name(), killed);
-            boolean mended = mended(epoch);
+            boolean repaired = mended(epoch);
             Optional<Duration> total =
-                    mended
+                    repaired
                             ? Optional.of(Duration.ofNanos(System.nanoTime() - killedNanos))
                             : Optional.empty();
-            if (mended) {
+            if (repaired) {
                 observer.mended();
             }
-            letRun(load, AFTERWARDS);
+            letRun(load, LOAD_AFTER);
             var report = load.report(killedNanos);
             load.stop();
             List<PostgresServer> writable = new ClusterInspector(lab.nodes()).writable();
@@ -201,7 +201,7 @@ public final class FailoverDrill implements AutoCloseable {
      * Waits until a majority of the vantages have reported that a node refuses connections. Returns
      * false on timeout.
      */
-    public boolean awaitReportedDown(String node, Duration patience) {
+    public boolean awaitReportedDown(String node, Duration timeout) {
         Set<String> vantages = ConcurrentHashMap.newKeySet();
         Consumer<Envelope> onEvent =
                 event -> {
@@ -215,7 +215,7 @@ public final class FailoverDrill implements AutoCloseable {
         heard.forEach(onEvent);
         try (LabEvents observations = LabEvents.follow(lab, Set.of(Topic.OBSERVATIONS), onEvent)) {
             Await.until(
-                    node + " to be reported as down", patience, () -> vantages.size() >= VANTAGES);
+                    node + " to be reported as down", timeout, () -> vantages.size() >= VANTAGES);
             return true;
         } catch (LabFailure e) {
             return false;
@@ -230,10 +230,10 @@ public final class FailoverDrill implements AutoCloseable {
     private boolean mended(long epoch) {
         try {
             String what = "a new epoch to be sealed and the pool to route to its primary";
-            if (told) {
+            if (reported) {
                 Await.until(what, patience(), () -> Handover.told(heard, epoch));
             } else {
-                Await.until(what, patience(), LOOK, () -> Handover.recorded(etcd, epoch));
+                Await.until(what, patience(), POLL_INTERVAL, () -> Handover.recorded(etcd, epoch));
             }
             return true;
         } catch (LabFailure e) {
@@ -243,7 +243,7 @@ public final class FailoverDrill implements AutoCloseable {
 
     /** In a busy lab, a switchover may first wait for checkpoints, and a failover for replay. */
     private Duration patience() {
-        return lab.plan().has(LabPlan.Extra.BUSY) ? PATIENCE.multipliedBy(3) : PATIENCE;
+        return lab.plan().has(LabPlan.Extra.BUSY) ? TIMEOUT.multipliedBy(3) : TIMEOUT;
     }
 
     /** Lets the clients make as many writes as they normally make in the given time. */

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Waits for a fully healthy cluster, the state from which a failover is measured. */
 public final class Health {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     private Health() {}
@@ -30,7 +30,7 @@ public final class Health {
         int standbys = lab.nodes().size() - 1;
         Await.until(
                 "a healthy cluster: %d voters, no change in progress".formatted(standbys),
-                PATIENCE,
+                TIMEOUT,
                 INTERVAL,
                 () ->
                         etcd.get(Key.topology(LabClusterFile.CLUSTER))

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class LostRegion {
 
-    private static final List<String> ELSEWHERE = List.of("pgbouncer", "kafka", "gateway");
+    private static final List<String> SPARED_HOSTS = List.of("pgbouncer", "kafka", "gateway");
 
     private LostRegion() {}
 
@@ -31,7 +31,7 @@ public final class LostRegion {
         return lab.hosts().stream()
                 .filter(host -> !host.equals(node))
                 .filter(host -> Region.of(host).equals(Region.of(node)))
-                .filter(host -> ELSEWHERE.stream().noneMatch(host::startsWith))
+                .filter(host -> SPARED_HOSTS.stream().noneMatch(host::startsWith))
                 .toList();
     }
 }

@@ -20,7 +20,7 @@ import java.util.List;
  * copy.
  */
 public record MarkerRows(Lab lab) {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Returns the data directory for the restored copy. */
     public Path folder() {
@@ -46,7 +46,7 @@ public record MarkerRows(Lab lab) {
     public void await(String name) {
         Await.until(
                 "the primary to accept writes",
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     try (Connection connection = connection();
                             PreparedStatement update =
@@ -99,8 +99,8 @@ public record MarkerRows(Lab lab) {
         }
     }
 
-    private static String asOwner(String... words) {
-        return Commands.runAsPostgres("", List.of(words));
+    private static String asOwner(String... command) {
+        return Commands.runAsPostgres("", List.of(command));
     }
 
     private void execute(String sql) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public final class RestoreComparison {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
@@ -45,9 +45,9 @@ public final class RestoreComparison {
 
     private RestoreComparison(Lab lab, String expected) {
         this.lab = lab;
-        Path folder = lab.run().make(lab.run().of("restored"));
-        Machine.giveToPostgres(folder);
-        this.data = folder.resolve("data");
+        Path directory = lab.run().make(lab.run().of("restored"));
+        Machine.giveToPostgres(directory);
+        this.data = directory.resolve("data");
         this.file = LabClusterFile.write(lab, "0s");
         this.expected = expected;
     }
@@ -68,7 +68,7 @@ public final class RestoreComparison {
                         "select pg_current_wal_lsn() >= '%s'::pg_lsn + %d".formatted(start, bytes);
                 Await.until(
                         "pgbench to write its WAL",
-                        PATIENCE,
+                        TIMEOUT,
                         Duration.ofSeconds(1),
                         () -> select(primary, reached).equals("t"));
                 primary.asSuperuser("checkpoint");
@@ -83,7 +83,7 @@ public final class RestoreComparison {
         primary.asSuperuser("select pg_switch_wal()");
         Await.until(
                 "the last commit to be archived",
-                PATIENCE,
+                TIMEOUT,
                 Duration.ofSeconds(1),
                 () -> select(primary, archived).equals("t"));
         RestoreComparison comparison = new RestoreComparison(lab, expected);
@@ -124,7 +124,7 @@ public final class RestoreComparison {
                 "--log=" + data.resolve("log"),
                 "--options=-c listen_addresses= -c port=5432 -k %s -c hot_standby=off -c restore_command='pgbackrest %s --archive-async --archive-get-queue-max=1GiB archive-get %%f \"%%p\"'"
                         .formatted(data, options));
-        Await.until("the end of recovery", PATIENCE, POLL_INTERVAL, this::acceptsWrites);
+        Await.until("the end of recovery", TIMEOUT, POLL_INTERVAL, this::acceptsWrites);
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         verifyAndStop();
         return took;
@@ -173,7 +173,7 @@ public final class RestoreComparison {
                                 Stream.of(
                                         lab.programs().folder() + "pg_ctl",
                                         "--pgdata=" + data,
-                                        "--timeout=" + PATIENCE.toSeconds()),
+                                        "--timeout=" + TIMEOUT.toSeconds()),
                                 Stream.of(arguments))
                         .toList());
     }

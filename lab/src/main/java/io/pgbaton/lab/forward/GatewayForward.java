@@ -21,15 +21,15 @@ public final class GatewayForward {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String GATEWAY = "127.0.0.81";
     private static final int PORT = ServiceKind.GATEWAY.port();
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * The file descriptor on which the entry script opens the machine's network namespace, before
      * it enters the lab's.
      */
-    private static final int OUTSIDE = 7;
+    private static final int MACHINE_NETWORK_FD = 7;
 
-    private static final int INSIDE = 8;
+    private static final int LAB_NETWORK_FD = 8;
 
     private GatewayForward() {}
 
@@ -39,7 +39,7 @@ public final class GatewayForward {
      * the lab.
      */
     public static String open(Lab lab) {
-        Path outside = Path.of("/proc/self/fd", Integer.toString(OUTSIDE));
+        Path outside = Path.of("/proc/self/fd", Integer.toString(MACHINE_NETWORK_FD));
         boolean ownNetwork =
                 "own".equals(System.getenv("PGBATON_NETWORK")) && Files.exists(outside);
         String requested = System.getenv("PGBATON_CONSOLE");
@@ -54,11 +54,11 @@ public final class GatewayForward {
         command.addAll(
                 List.of(listen[0], listen[1], port.toString(), GATEWAY, Integer.toString(PORT)));
         if (ownNetwork) {
-            command.add(Integer.toString(INSIDE));
+            command.add(Integer.toString(LAB_NETWORK_FD));
         }
         new ServerProcess(groups, lab.run().pids())
                 .start(NAME, NAME, Launch.asRoot(command), lab.run().log(NAME));
-        Await.until("the port forwarding to the gateway", SOON, () -> Files.exists(port));
+        Await.until("the port forwarding to the gateway", TIMEOUT, () -> Files.exists(port));
         try {
             String host = listen[0].equals("0.0.0.0") ? LOOPBACK : listen[0];
             return address(lab, host, Integer.parseInt(Files.readString(port)));
@@ -73,11 +73,11 @@ public final class GatewayForward {
         return List.of(
                 "sh",
                 "-c",
-                "exec " + INSIDE + "<\"$1\" && shift && exec \"$@\"",
+                "exec " + LAB_NETWORK_FD + "<\"$1\" && shift && exec \"$@\"",
                 "-",
                 self + "/ns/net",
                 "nsenter",
-                "--net=" + self + "/fd/" + OUTSIDE);
+                "--net=" + self + "/fd/" + MACHINE_NETWORK_FD);
     }
 
     private static List<String> java(Path checkout) {

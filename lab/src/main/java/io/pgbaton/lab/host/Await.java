@@ -14,16 +14,16 @@ public final class Await {
     /**
      * Blocks until the condition is true.
      *
-     * @throws LabFailure if it is not true within {@code patience}
+     * @throws LabFailure if it is not true within {@code timeout}
      */
-    public static void until(String what, Duration patience, BooleanSupplier condition) {
-        until(what, patience, INTERVAL, condition);
+    public static void until(String what, Duration timeout, BooleanSupplier condition) {
+        until(what, timeout, INTERVAL, condition);
     }
 
     /** Works like {@link #until(String, Duration, BooleanSupplier)}, with a given poll interval. */
     public static void until(
-            String what, Duration patience, Duration interval, BooleanSupplier condition) {
-        until(() -> what, patience, interval, condition);
+            String what, Duration timeout, Duration interval, BooleanSupplier condition) {
+        until(() -> what, timeout, interval, condition);
     }
 
     /**
@@ -32,15 +32,15 @@ public final class Await {
      */
     public static void until(
             Supplier<String> what,
-            Duration patience,
+            Duration timeout,
             Duration interval,
             BooleanSupplier condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new LabFailure(
                         "timed out after %d s waiting for %s"
-                                .formatted(patience.toSeconds(), what.get()),
+                                .formatted(timeout.toSeconds(), what.get()),
                         "Check whether this machine is overloaded, and see the logs.");
             }
             LockSupport.parkNanos(interval.toNanos());

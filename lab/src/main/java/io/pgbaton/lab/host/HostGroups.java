@@ -15,7 +15,7 @@ import java.util.List;
 public final class HostGroups {
     private static final String ROOT = "pgbaton-lab";
     private static final String HOST = "host-";
-    private static final Duration DEATH = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
     private final String run;
     private final ProcessGroup all;
@@ -67,7 +67,7 @@ public final class HostGroups {
     /** Kills all processes of the run at once, and deletes its groups. */
     public void destroy() {
         all.kill();
-        Await.until("the processes of run " + run + " to exit", DEATH, () -> !all.populated());
+        Await.until("the processes of run " + run + " to exit", EXIT_TIMEOUT, () -> !all.populated());
         all.remove();
     }
 

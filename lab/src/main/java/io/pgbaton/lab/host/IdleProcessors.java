@@ -42,12 +42,12 @@ public final class IdleProcessors {
     }
 
     /** Waits until CPU usage has been low for a short period. Returns false on timeout. */
-    public static boolean await(Duration patience) {
+    public static boolean await(Duration timeout) {
         Ticks[] before = {now()};
         try {
             Await.until(
                     "the CPUs to be idle",
-                    patience,
+                    timeout,
                     WINDOW,
                     () -> {
                         Ticks after = now();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class KernelWorkers {
 
-    private static final Pattern URGENT = Pattern.compile("kworker/\\d+:\\d+H.*");
+    private static final Pattern HIGH_PRIORITY = Pattern.compile("kworker/\\d+:\\d+H.*");
     private static final int BEFORE_ALL_SERVERS = Priority.AWAITED.rank() + 1;
 
     private KernelWorkers() {}
@@ -36,7 +36,7 @@ public final class KernelWorkers {
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes
                     .filter(process -> process.getFileName().toString().matches("\\d+"))
-                    .filter(process -> URGENT.matcher(Threads.name(process)).matches())
+                    .filter(process -> HIGH_PRIORITY.matcher(Threads.name(process)).matches())
                     .map(process -> Integer.valueOf(process.getFileName().toString()))
                     .toList();
         } catch (IOException | UncheckedIOException e) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * descendants. Process ids are reused, so the file also has the start time of each process.
  */
 public record ProcessTree(Path folder) implements ProcessGroup {
-    private static final Duration DEATH = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * A process that has not exited, as /proc/PID/stat describes it; see proc_pid_stat(5).
@@ -79,7 +79,7 @@ public record ProcessTree(Path folder) implements ProcessGroup {
         // An orphan is no longer a descendant, so only this method can wait for it.
         Await.until(
                 "the killed processes to exit",
-                DEATH,
+                EXIT_TIMEOUT,
                 () -> suspended.stream().allMatch(pid -> Running.of(pid).isEmpty()));
     }
 

@@ -36,11 +36,11 @@ record ChartInstallation(Kubectl kubectl) implements Installation {
     }
 
     @Override
-    public String pgbaton(String... words) {
+    public String pgbaton(String... command) {
         String cluster =
                 kubectl.run("get", RESOURCE, "--output=jsonpath={.status.clusterName}").strip();
         return ChartRelease.pgbaton(
-                Stream.concat(Stream.of("--cluster", cluster), Stream.of(words))
+                Stream.concat(Stream.of("--cluster", cluster), Stream.of(command))
                         .toArray(String[]::new));
     }
 

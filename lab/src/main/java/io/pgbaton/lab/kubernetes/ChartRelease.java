@@ -58,11 +58,11 @@ final class ChartRelease {
     }
 
     /** Runs the pgbaton command as an administrator does, in a gateway's pod. */
-    static String pgbaton(String... words) {
+    static String pgbaton(String... command) {
         return SYSTEM.run(
                 Stream.concat(
                                 Stream.of("exec", "deploy/gateway", "--", "pgbaton"),
-                                Stream.of(words))
+                                Stream.of(command))
                         .toArray(String[]::new));
     }
 

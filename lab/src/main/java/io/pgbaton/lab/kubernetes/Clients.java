@@ -27,14 +27,14 @@ record Clients(Kubectl kubectl) {
     record Write(boolean acknowledged, String client, Instant at, String pool, String detail) {
 
         static Write parse(String line) {
-            String[] words = line.split(" ", 5);
-            long millis = new BigDecimal(words[2]).movePointRight(3).longValue();
+            String[] command = line.split(" ", 5);
+            long millis = new BigDecimal(command[2]).movePointRight(3).longValue();
             return new Write(
-                    words[0].equals("kept"),
-                    words[1],
+                    command[0].equals("kept"),
+                    command[1],
                     Instant.ofEpochMilli(millis),
-                    words[3],
-                    words[4]);
+                    command[3],
+                    command[4]);
         }
 
         /** Whether the client opens a new connection for each statement. */

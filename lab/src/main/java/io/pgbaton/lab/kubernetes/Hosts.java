@@ -16,9 +16,9 @@ final class Hosts {
     private Hosts() {}
 
     /** Runs a lab/kubernetes/kube command, such as {@code kill node-1}, and returns its output. */
-    static String kube(String... words) {
+    static String kube(String... command) {
         List<String> all = new ArrayList<>(System.getenv(COMMAND).lines().toList());
-        all.addAll(List.of(words));
+        all.addAll(List.of(command));
         return Commands.run(all.toArray(String[]::new));
     }
 }

@@ -16,7 +16,7 @@ interface Installation {
     void awaitPods();
 
     /** Runs the pgbaton command for the cluster, as its users do. */
-    String pgbaton(String... words);
+    String pgbaton(String... command);
 
     /**
      * Acknowledges the last failover, which would block the next, and waits until no alert fires.

@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
 /** Runs kubectl in a namespace. */
 record Kubectl(String program, String kubeconfig, String namespace) {
 
-    static final Duration PATIENCE = Duration.ofMinutes(10);
-    static final String TIMEOUT = "--timeout=" + PATIENCE.toSeconds() + "s";
+    static final Duration WAIT_TIMEOUT = Duration.ofMinutes(10);
+    static final String TIMEOUT = "--timeout=" + WAIT_TIMEOUT.toSeconds() + "s";
 
     /** The poll interval. It is long because each kubectl call takes CPU time from the cluster. */
     private static final Duration POLL = Duration.ofMillis(500);
@@ -41,7 +41,7 @@ record Kubectl(String program, String kubeconfig, String namespace) {
         AtomicReference<String> error = new AtomicReference<>("");
         Await.until(
                 () -> what + error.get(),
-                PATIENCE,
+                WAIT_TIMEOUT,
                 POLL,
                 () -> {
                     try {
@@ -55,16 +55,16 @@ record Kubectl(String program, String kubeconfig, String namespace) {
     }
 
     /** Runs kubectl with the given arguments, and returns its output. */
-    String run(String... words) {
-        return Commands.run(command(words).toArray(String[]::new));
+    String run(String... command) {
+        return Commands.run(command(command).toArray(String[]::new));
     }
 
     /** Returns the command line for these arguments. */
-    List<String> command(String... words) {
+    List<String> command(String... command) {
         List<String> all =
                 new ArrayList<>(
                         List.of(program, "--kubeconfig=" + kubeconfig, "--namespace=" + namespace));
-        all.addAll(List.of(words));
+        all.addAll(List.of(command));
         return all;
     }
 

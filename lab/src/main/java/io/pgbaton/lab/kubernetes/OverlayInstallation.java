@@ -28,11 +28,11 @@ record OverlayInstallation(String overlay, Kubectl kubectl) implements Installat
     }
 
     @Override
-    public String pgbaton(String... words) {
+    public String pgbaton(String... command) {
         return kubectl.run(
                 Stream.concat(
                                 Stream.of("exec", "deploy/backup-scheduler", "--", "pgbaton"),
-                                Stream.of(words))
+                                Stream.of(command))
                         .toArray(String[]::new));
     }
 

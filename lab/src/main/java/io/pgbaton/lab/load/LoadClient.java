@@ -26,7 +26,7 @@ public final class LoadClient implements AutoCloseable {
     /** The table that the clients write into. */
     public static final String TABLE = "pgbaton_load";
 
-    private static final Duration AFTER_FAILED_CONNECT = Duration.ofMillis(20);
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(20);
     private static final Duration FIRST_WRITES = Duration.ofSeconds(20);
 
     private final Connector connector;
@@ -56,20 +56,20 @@ public final class LoadClient implements AutoCloseable {
         client.makeTable();
         long begin = System.nanoTime();
         for (int i = 0; i < connections; i++) {
-            Acknowledgements mine = new Acknowledgements();
-            client.acknowledged.add(mine);
+            Acknowledgements ownAcknowledgements = new Acknowledgements();
+            client.acknowledged.add(ownAcknowledgements);
             long first = begin + client.interval * i / connections;
             client.threads.add(
                     Thread.ofPlatform()
                             .daemon()
                             .name("load-" + (i + 1))
-                            .start(() -> client.write(mine, first)));
+                            .start(() -> client.write(ownAcknowledgements, first)));
         }
         try {
             Await.until(
                     "the first writes of every client; errors so far: " + client.errors,
                     FIRST_WRITES,
-                    () -> client.acknowledged.stream().allMatch(mine -> mine.count() > 2));
+                    () -> client.acknowledged.stream().allMatch(ownAcknowledgements -> ownAcknowledgements.count() > 2));
         } catch (LabFailure e) {
             client.close();
             throw e;
@@ -90,12 +90,12 @@ public final class LoadClient implements AutoCloseable {
     public LoadReport report(long sinceNanos) {
         long now = System.nanoTime();
         Duration worst = Duration.ZERO;
-        for (Acknowledgements mine : acknowledged) {
-            Duration gap = Gap.longest(mine.times(), sinceNanos, now);
+        for (Acknowledgements ownAcknowledgements : acknowledged) {
+            Duration gap = Gap.longest(ownAcknowledgements.times(), sinceNanos, now);
             worst = gap.compareTo(worst) > 0 ? gap : worst;
         }
         long[] all =
-                acknowledged.stream().flatMapToLong(mine -> LongStream.of(mine.times())).toArray();
+                acknowledged.stream().flatMapToLong(ownAcknowledgements -> LongStream.of(ownAcknowledgements.times())).toArray();
         return new LoadReport(
                 threads.size(),
                 all.length,
@@ -124,7 +124,7 @@ public final class LoadClient implements AutoCloseable {
 
     /** Returns the ids acknowledged so far, in no particular order. */
     public long[] acknowledgedIds() {
-        return acknowledged.stream().flatMapToLong(mine -> LongStream.of(mine.ids())).toArray();
+        return acknowledged.stream().flatMapToLong(ownAcknowledgements -> LongStream.of(ownAcknowledgements.ids())).toArray();
     }
 
     /**
@@ -181,15 +181,15 @@ public final class LoadClient implements AutoCloseable {
         }
     }
 
-    private void write(Acknowledgements mine, long first) {
+    private void write(Acknowledgements ownAcknowledgements, long first) {
         long due = first;
         while (!stopping) {
             try (Connection connection = connector.connect()) {
-                due = writeOn(connection, mine, due);
+                due = writeOn(connection, ownAcknowledgements, due);
             } catch (SQLException e) {
                 failedConnects.incrementAndGet();
                 remember(e);
-                LockSupport.parkNanos(AFTER_FAILED_CONNECT.toNanos());
+                LockSupport.parkNanos(RECONNECT_DELAY.toNanos());
             }
         }
     }
@@ -198,7 +198,7 @@ public final class LoadClient implements AutoCloseable {
      * Writes until an error occurs. A failed insert is counted here, so that the caller sees only
      * connection failures.
      */
-    private long writeOn(Connection connection, Acknowledgements mine, long first) {
+    private long writeOn(Connection connection, Acknowledgements ownAcknowledgements, long first) {
         long due = first;
         // Real clients have their own hosts and see a response at once, so raise the priority.
         // Logins take long and keep the normal one.
@@ -216,7 +216,7 @@ public final class LoadClient implements AutoCloseable {
                 long id = nextId.getAndIncrement();
                 insert.setLong(1, id);
                 insert.executeUpdate();
-                mine.add(id, System.nanoTime());
+                ownAcknowledgements.add(id, System.nanoTime());
             }
         } catch (SQLException e) {
             failedStatements.incrementAndGet();

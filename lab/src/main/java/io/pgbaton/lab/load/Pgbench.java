@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class Pgbench implements AutoCloseable {
     private static final int WARM_UP_SECONDS = 10;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
     private static final Pattern PROGRESS = Pattern.compile("progress: [\\d.]+ s, ([\\d.]+) tps");
     private static final Pattern ABORTED = Pattern.compile("client \\d+ (script \\d+ )?aborted");
@@ -74,7 +74,7 @@ public final class Pgbench implements AutoCloseable {
     public static void initialize(Target target, int scale) {
         try (Pgbench pgbench =
                 new Pgbench(target, List.of("--initialize", "--quiet", "--scale=" + scale))) {
-            Await.until("pgbench to create its tables", PATIENCE, () -> !pgbench.process.isAlive());
+            Await.until("pgbench to create its tables", TIMEOUT, () -> !pgbench.process.isAlive());
             if (pgbench.process.exitValue() != 0) {
                 throw new LabFailure("pgbench could not create its tables", pgbench.output());
             }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** Kills the primaries of all clusters at once. */
 public final class FleetFailover {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private FleetFailover() {}
 
@@ -52,8 +52,8 @@ public final class FleetFailover {
                 (cluster, old) -> {
                     Await.until(
                             cluster + " to fail over",
-                            PATIENCE,
-                            LOOK,
+                            TIMEOUT,
+                            POLL_INTERVAL,
                             () ->
                                     etcd.get(Key.topology(cluster))
                                             .filter(now -> !now.primary().equals(old))

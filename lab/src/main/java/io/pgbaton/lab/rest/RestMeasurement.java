@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /** Measures the resource usage of each component of an idle lab. */
 public final class RestMeasurement {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * The time for which JVMs keep compiling after they start or get more work. A long-running
@@ -29,7 +29,7 @@ public final class RestMeasurement {
      */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    private static final Duration CALM = Duration.ofSeconds(15);
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
     private final Lab lab;
@@ -63,7 +63,7 @@ public final class RestMeasurement {
     /** Measures for a minute, without waiting until all standbys are back. */
     public IdleUsage takeAsItIs() {
         pass(SETTLING);
-        lab.settle(CALM);
+        lab.settle(SETTLE_TIMEOUT);
         List<Part> services = services();
         List<Part> parts = Stream.concat(services.stream(), servers().stream()).toList();
         Map<String, Long> epochs = epochs();
@@ -89,8 +89,8 @@ public final class RestMeasurement {
         Map<String, Integer> busy = new LinkedHashMap<>(standbys);
         Await.until(
                 () -> "these clusters to be idle: " + String.join(", ", busy.keySet()),
-                PATIENCE,
-                LOOK,
+                TIMEOUT,
+                POLL_INTERVAL,
                 () -> {
                     busy.entrySet().removeIf(entry -> rests(entry.getKey(), entry.getValue()));
                     return busy.isEmpty();

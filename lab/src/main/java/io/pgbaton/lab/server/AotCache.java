@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param recording the file to which this run's recording JVM writes
  */
 public record AotCache(Path file, Path recording) {
-    private static final Path FOLDER = RunFolder.DATA.resolve("aot");
+    private static final Path DIRECTORY = RunFolder.DATA.resolve("aot");
 
     /**
      * Returns the cache for a program.
@@ -30,18 +30,18 @@ public record AotCache(Path file, Path recording) {
     static AotCache of(String name, List<Path> jars, RunFolder run) {
         // Each checkout has its own directory, in which a new build's cache replaces the previous
         // one.
-        return in(FOLDER.resolve(Integer.toHexString(jars.hashCode())), name, jars, run);
+        return in(DIRECTORY.resolve(Integer.toHexString(jars.hashCode())), name, jars, run);
     }
 
     /**
      * Returns the cache in a directory that holds no other cache, because {@link #install} deletes
      * all other files there.
      */
-    static AotCache in(Path folder, String name, List<Path> jars, RunFolder run) {
+    static AotCache in(Path directory, String name, List<Path> jars, RunFolder run) {
         int key = jars.stream().mapToInt(AotCache::fingerprint).reduce(17, (a, b) -> 31 * a + b);
         String stem = name + "-" + Integer.toHexString(key);
         return new AotCache(
-                folder.resolve(stem + ".aot"), folder.resolve(stem + "." + run.name() + ".new"));
+                directory.resolve(stem + ".aot"), directory.resolve(stem + "." + run.name() + ".new"));
     }
 
     boolean ready() {
@@ -81,14 +81,14 @@ public record AotCache(Path file, Path recording) {
 
     /** Deletes a run's incomplete recordings. */
     public static void tidy(RunFolder run) {
-        remove(FOLDER, path -> path.getFileName().toString().contains("." + run.name() + ".new"));
+        remove(DIRECTORY, path -> path.getFileName().toString().contains("." + run.name() + ".new"));
     }
 
-    private static void remove(Path folder, Predicate<Path> which) {
-        if (!Files.isDirectory(folder)) {
+    private static void remove(Path directory, Predicate<Path> which) {
+        if (!Files.isDirectory(directory)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path path : files.filter(Files::isRegularFile).filter(which).toList()) {
                 Files.deleteIfExists(path);
             }
@@ -97,15 +97,15 @@ public record AotCache(Path file, Path recording) {
         }
     }
 
-    private static int fingerprint(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static int fingerprint(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(path -> path.toString().endsWith(".jar"))
                     .sorted()
                     .mapToInt(AotCache::fingerprintOfJar)
-                    .reduce(folder.hashCode(), (a, b) -> 31 * a + b);
+                    .reduce(directory.hashCode(), (a, b) -> 31 * a + b);
         } catch (NoSuchFileException e) {
             throw new LabFailure(
-                    folder + " is missing: that module is not built",
+                    directory + " is missing: that module is not built",
                     "Run: ./pgbaton mvn -Dquick package",
                     e);
         } catch (IOException e) {

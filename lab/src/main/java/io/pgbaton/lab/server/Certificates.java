@@ -25,7 +25,7 @@ public record Certificates(RunFolder run) {
     public static final String COMMAND = "pgbaton";
 
     /** The default validity period of a certificate. */
-    public static final Duration LIFE = Duration.ofDays(30);
+    public static final Duration VALIDITY = Duration.ofDays(30);
 
     private static final String AUTHORITY = "authority";
     private static final DateTimeFormatter TIME =
@@ -59,8 +59,8 @@ public record Certificates(RunFolder run) {
         if (nodes) {
             RunFolder.writeAtomically(nodes(), "");
         }
-        sign(AUTHORITY, "DNS:" + AUTHORITY, LIFE, List.of("-extensions", "authority"));
-        issue(COMMAND, Set.of(), LIFE);
+        sign(AUTHORITY, "DNS:" + AUTHORITY, VALIDITY, List.of("-extensions", "authority"));
+        issue(COMMAND, Set.of(), VALIDITY);
     }
 
     /**
@@ -112,7 +112,7 @@ public record Certificates(RunFolder run) {
                                 "-config",
                                 settings.toString(),
                                 "-not_before",
-                                TIME.format(end.minus(LIFE).minus(LIFE)),
+                                TIME.format(end.minus(VALIDITY).minus(VALIDITY)),
                                 "-not_after",
                                 TIME.format(end),
                                 "-keyout",

@@ -23,7 +23,7 @@ public record CommandJvm(Path checkout, RunFolder run) {
      * The path at which inside.sh exposes the build output to all users, including those who cannot
      * access the checkout.
      */
-    private static final Path SHOWN = Path.of("/var/lib/pgbaton-command/target");
+    private static final Path EXPOSED_BUILD = Path.of("/var/lib/pgbaton-command/target");
 
     /** Returns the command line that precedes the pgbaton command's own arguments. */
     public List<String> words() {
@@ -72,10 +72,10 @@ public record CommandJvm(Path checkout, RunFolder run) {
     /** Returns the command line, with the same JVM options as the packaged command. */
     private List<String> words(List<String> options) {
         Path target = target();
-        List<String> words = new ArrayList<>();
-        new ClientAccess(run).command().forEach((name, value) -> words.add(name + "=" + value));
-        words.addAll(0, List.of("env", "XDG_CACHE_HOME=" + new LabNames(run).cache("command")));
-        words.addAll(
+        List<String> command = new ArrayList<>();
+        new ClientAccess(run).command().forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(0, List.of("env", "XDG_CACHE_HOME=" + new LabNames(run).cache("command")));
+        command.addAll(
                 List.of(
                         "java",
                         "-XX:+UseSerialGC",
@@ -85,14 +85,14 @@ public record CommandJvm(Path checkout, RunFolder run) {
                         "-Djdk.tls.namedGroups=x25519,secp256r1,secp384r1,secp521r1",
                         "--sun-misc-unsafe-memory-access=allow",
                         "--enable-native-access=ALL-UNNAMED"));
-        words.addAll(options);
+        command.addAll(options);
         // Use only jars: an AOT cache cannot include classes from a directory.
-        words.addAll(List.of("-cp", target + "/*:" + target + "/lib/*", MAIN));
-        return words;
+        command.addAll(List.of("-cp", target + "/*:" + target + "/lib/*", MAIN));
+        return command;
     }
 
     private Path target() {
-        return Files.isDirectory(SHOWN) ? SHOWN : checkout.resolve("cli/target");
+        return Files.isDirectory(EXPOSED_BUILD) ? EXPOSED_BUILD : checkout.resolve("cli/target");
     }
 
     private boolean built() {

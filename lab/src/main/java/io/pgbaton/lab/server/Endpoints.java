@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * returns.
  */
 public final class Endpoints {
-    private static final int PATIENCE_MS = 800;
+    private static final int TIMEOUT_MS = 800;
 
     private Endpoints() {}
 
@@ -35,7 +35,7 @@ public final class Endpoints {
     /** Returns whether the endpoint accepts TCP connections. */
     static boolean open(InetSocketAddress endpoint) {
         try (Socket socket = new Socket()) {
-            socket.connect(endpoint, PATIENCE_MS);
+            socket.connect(endpoint, TIMEOUT_MS);
             return true;
         } catch (IOException e) {
             return false;
@@ -61,8 +61,8 @@ public final class Endpoints {
             if (tls != null && connection instanceof HttpsURLConnection secured) {
                 secured.setSSLSocketFactory(tls.getSocketFactory());
             }
-            connection.setConnectTimeout(PATIENCE_MS);
-            connection.setReadTimeout(PATIENCE_MS);
+            connection.setConnectTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(TIMEOUT_MS);
             if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
                 return Optional.empty();
             }

@@ -39,11 +39,11 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
 
     @Override
     public void prepare() {
-        Path folder = run.make(run.of(name));
+        Path directory = run.make(run.of(name));
         Path storage = formattedStorage();
-        Commands.run("cp", "-a", storage.toString(), folder.resolve("data").toString());
+        Commands.run("cp", "-a", storage.toString(), directory.resolve("data").toString());
         RunFolder.writeAtomically(
-                properties(folder), settings(folder.resolve("data")) + tls(folder));
+                properties(directory), settings(directory.resolve("data")) + tls(directory));
     }
 
     @Override
@@ -154,19 +154,19 @@ public record KafkaBroker(String name, String address, Path jars, boolean trains
         }
     }
 
-    private Path properties(Path folder) {
-        return folder.resolve("server.properties");
+    private Path properties(Path directory) {
+        return directory.resolve("server.properties");
     }
 
     /** Returns the TLS settings, which override earlier settings with the same name. */
-    private String tls(Path folder) {
+    private String tls(Path directory) {
         Certificates certificates = new Certificates(run);
         if (!certificates.made()) {
             return "";
         }
         ClientAccess access = new ClientAccess(run);
         access.writeKafkaFile();
-        Path both = folder.resolve("certificate.pem");
+        Path both = directory.resolve("certificate.pem");
         Secrets.writePrivately(
                 both,
                 Secrets.read(certificates.key(name))

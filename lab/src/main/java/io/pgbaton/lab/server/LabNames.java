@@ -43,7 +43,7 @@ public record LabNames(RunFolder run) {
             Secrets.read(table())
                     .lines()
                     .map(line -> line.split(" ", -1))
-                    .forEach(words -> names.put(words[0], words[1]));
+                    .forEach(command -> names.put(command[0], command[1]));
         }
         return ADDRESS.matcher(text)
                 .replaceAll(address -> names.getOrDefault(address.group(), address.group()));

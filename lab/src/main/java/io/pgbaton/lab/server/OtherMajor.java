@@ -28,8 +28,8 @@ public record OtherMajor(PostgresServer node, int version) {
     /** Writes the new server's configuration files. */
     public void configure() {
         RunFolder run = node.run();
-        Path folder = run.make(run.of(name()));
-        Path sockets = folder.resolve("sockets");
+        Path directory = run.make(run.of(name()));
+        Path sockets = directory.resolve("sockets");
         Commands.run(
                 "install",
                 "-d",
@@ -41,17 +41,17 @@ public record OtherMajor(PostgresServer node, int version) {
                 "postgres",
                 sockets.toString());
         RunFolder.writeAtomically(
-                folder.resolve("pg_hba.conf"),
+                directory.resolve("pg_hba.conf"),
                 PostgresSettings.access(new PostgresTls(run).demanded()));
         RunFolder.writeAtomically(
-                folder.resolve("postgresql.conf"),
+                directory.resolve("postgresql.conf"),
                 PostgresSettings.configuration(name(), node.address(), sockets)
                         + """
                         port = %d
                         hba_file = '%s'
                         """
-                                .formatted(PORT, folder.resolve("pg_hba.conf"))
+                                .formatted(PORT, directory.resolve("pg_hba.conf"))
                         + new ArchiveRepository(run).settings("-" + version));
-        Commands.run("chown", "-R", "postgres:postgres", folder.toString());
+        Commands.run("chown", "-R", "postgres:postgres", directory.toString());
     }
 }

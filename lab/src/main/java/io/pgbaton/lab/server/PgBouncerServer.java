@@ -54,7 +54,7 @@ public record PgBouncerServer(
 
     @Override
     public void prepare() {
-        Path folder = run.make(run.of(name));
+        Path directory = run.make(run.of(name));
         RunFolder.writeAtomically(
                 fragment(),
                 "orders = host=%s port=%d dbname=orders\n"
@@ -63,7 +63,7 @@ public record PgBouncerServer(
                                 upstream.getPort()));
         RunFolder.writeAtomically(configuration(), settings());
         Secrets.writePrivately(
-                folder.resolve("users"),
+                directory.resolve("users"),
                 user(Role.APP) + user(Role.CONTROL) + user(Role.MONITOR),
                 true);
     }

@@ -27,7 +27,7 @@ public record PgpoolServer(
 
     private static final int PORT = 9999;
     private static final int PCP_PORT = 9898;
-    private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     public PgpoolServer {
         nodes = List.copyOf(nodes);
@@ -135,7 +135,7 @@ public record PgpoolServer(
             "--node-id=" + PgpoolFiles.number(nodes.indexOf(node.address()))
         };
         // PCP is briefly unavailable at startup and after each command.
-        Await.until("pgpool-II to accept " + command, SOON, () -> taken(whole));
+        Await.until("pgpool-II to accept " + command, TIMEOUT, () -> taken(whole));
     }
 
     private static boolean taken(String... command) {

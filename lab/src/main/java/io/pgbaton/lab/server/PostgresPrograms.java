@@ -14,7 +14,7 @@ public record PostgresPrograms(RunFolder run) {
     public static final int OLDEST = 15;
 
     /** The default major version. */
-    public static final int USUAL = 17;
+    public static final int DEFAULT_VERSION = 17;
 
     /** The next major version, which the toolbox also has. */
     public static final int NEXT = 18;
@@ -22,7 +22,7 @@ public record PostgresPrograms(RunFolder run) {
     /** The newest major version that the lab runs. */
     public static final int NEWEST = 19;
 
-    private static final String FOLDER = Machine.installed("/usr/lib/postgresql/%d/bin/");
+    private static final String DIRECTORY = Machine.installed("/usr/lib/postgresql/%d/bin/");
 
     /** Makes the run's nodes use a major version. */
     public void use(int version) {
@@ -31,19 +31,19 @@ public record PostgresPrograms(RunFolder run) {
 
     /** Returns whether a major version is installed on this machine. */
     public static boolean isInstalled(int version) {
-        return Files.isExecutable(Path.of(FOLDER.formatted(version), "postgres"));
+        return Files.isExecutable(Path.of(DIRECTORY.formatted(version), "postgres"));
     }
 
     /** Returns the directory of the default version's programs, with a trailing slash. */
     public static String usualFolder() {
-        return FOLDER.formatted(USUAL);
+        return DIRECTORY.formatted(DEFAULT_VERSION);
     }
 
     private int version() {
         try {
             return Files.exists(file())
                     ? Integer.parseInt(Files.readString(file()).strip())
-                    : USUAL;
+                    : DEFAULT_VERSION;
         } catch (IOException e) {
             throw new LabFailure("cannot read " + file(), "Start the lab again.", e);
         }
@@ -55,6 +55,6 @@ public record PostgresPrograms(RunFolder run) {
 
     /** Returns the programs' directory, with a trailing slash. */
     public String folder() {
-        return FOLDER.formatted(version());
+        return DIRECTORY.formatted(version());
     }
 }

@@ -55,10 +55,10 @@ public record PostgresServer(
 
     @Override
     public void prepare() {
-        Path folder = run.make(run.of(name));
+        Path directory = run.make(run.of(name));
         run.make(sockets());
         if (patroni != null) {
-            prepareForPatroni(folder, patroni);
+            prepareForPatroni(directory, patroni);
             return;
         }
         copyTemplate();
@@ -71,14 +71,14 @@ public record PostgresServer(
                     PostgresSettings.primaryConnection(
                             name, new LabNames(run).in(upstream.get()), secrets.passFile()));
         }
-        Machine.giveToPostgres(folder);
+        Machine.giveToPostgres(directory);
     }
 
     /**
      * Prepares a node for Patroni. Only the first node gets data; Patroni clones the others from
      * it.
      */
-    private void prepareForPatroni(Path folder, String etcd) {
+    private void prepareForPatroni(Path directory, String etcd) {
         ArchiveRepository repository = new ArchiveRepository(run);
         if (upstream.isEmpty()) {
             copyTemplate();
@@ -87,10 +87,10 @@ public record PostgresServer(
                     PatroniSettings.dynamic(
                             new BusyProfile(run).settings() + repository.settingsForPatroni()));
         }
-        Path passFile = folder.resolve("pgpass");
+        Path passFile = directory.resolve("pgpass");
         Secrets.writePrivately(
                 patroniFile(), PatroniSettings.node(this, etcd, data(), sockets(), passFile), true);
-        Machine.giveToPostgres(folder);
+        Machine.giveToPostgres(directory);
         if (upstream.isEmpty() && repository.there()) {
             repository.createStanza(data());
         }
@@ -244,7 +244,7 @@ public record PostgresServer(
 
     private String settings() {
         return PostgresSettings.configuration(name, address, sockets())
-                + (small ? PostgresSettings.SMALL : "")
+                + (small ? PostgresSettings.SMALL_NODE_SETTINGS : "")
                 + new BusyProfile(run).settings()
                 + tls().node(name)
                 + new ArchiveRepository(run).settings("");

@@ -18,7 +18,7 @@ final class PostgresSettings {
     /**
      * Settings for small, nearly idle nodes. They are appended, and so override the earlier lines.
      */
-    static final String SMALL =
+    static final String SMALL_NODE_SETTINGS =
             """
             shared_buffers = 2MB
             wal_level = replica

@@ -32,7 +32,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
     private static final int VOLUMES = 8080;
 
     /** A bucket quota in MB that no test reaches. */
-    private static final int ROOMY = 100_000;
+    private static final int LARGE_QUOTA_MB = 100_000;
 
     /**
      * pgBackRest's settings for this server, with short timeouts so that failures are not retried
@@ -71,7 +71,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
     /** Returns whether SeaweedFS is installed on this machine. */
     public static boolean installed() {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, PROGRAM)));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, PROGRAM)));
     }
 
     @Override
@@ -152,7 +152,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
 
     /** Raises the bucket's quota again, so that writes succeed. */
     public void free() {
-        limit(ROOMY);
+        limit(LARGE_QUOTA_MB);
     }
 
     /** Returns whether a large file is being uploaded to the bucket. */
@@ -188,7 +188,7 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
      * always exits with 0.
      */
     private void tell(String... commands) {
-        String said =
+        String output =
                 Commands.runAsPostgres(
                         String.join("\n", commands) + "\n",
                         List.of(
@@ -196,10 +196,10 @@ public record S3Server(ArchiveRepository repository, RunFolder run) implements S
                                 "shell",
                                 "-master=" + ADDRESS + ":" + MASTER,
                                 "-filer=" + ADDRESS + ":" + FILER));
-        if (said.contains("error: ")) {
+        if (output.contains("error: ")) {
             throw new LabFailure(
                     "the S3 server reported an error: "
-                            + said.replaceFirst("(?s).*error: ", "").strip(),
+                            + output.replaceFirst("(?s).*error: ", "").strip(),
                     "Its log: " + RunFolder.seenFromOutside(run.log(name())));
         }
     }

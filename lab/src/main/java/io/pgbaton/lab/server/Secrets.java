@@ -109,7 +109,7 @@ public record Secrets(RunFolder run) {
         // A standby derives its key at every connect, including during a failover while clients
         // wait. Iterations only slow down password guessing, which is hopeless against 128 random
         // bits (docs/install/servers.md).
-        int iterations = role == Role.REPLICATION ? 1 : ScramSecret.USUAL;
+        int iterations = role == Role.REPLICATION ? 1 : ScramSecret.DEFAULT_ITERATIONS;
         return ScramSecret.of(password(role), run.name() + role.user(), iterations);
     }
 

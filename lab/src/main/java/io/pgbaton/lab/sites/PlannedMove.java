@@ -24,12 +24,12 @@ public record PlannedMove(String told, Topology after, LoadReport clients, List<
     public static PlannedMove to(Site site, SitesCluster cluster) {
         try (SiteClients clients = SiteClients.at(cluster.lab(), Site.values())) {
             long began = System.nanoTime();
-            String told = cluster.cli(site, "site", "take");
+            String reported = cluster.cli(site, "site", "take");
             Topology after = cluster.awaitWhole();
             clients.awaitWrites();
             LoadReport report = clients.report(began);
             return new PlannedMove(
-                    told, after, report, clients.lostOn(cluster.lab().node(after.primary())));
+                    reported, after, report, clients.lostOn(cluster.lab().node(after.primary())));
         }
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 public final class SiteClients implements AutoCloseable {
     private static final int CONNECTIONS = 2;
     private static final int PER_SECOND = 40;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<LoadClient> loads = new ArrayList<>();
 
@@ -53,7 +53,7 @@ public final class SiteClients implements AutoCloseable {
             long enough = load.acknowledgedCount() + PER_SECOND / 2;
             Await.until(
                     () -> "clients to write: " + load.report(System.nanoTime()).errors(),
-                    PATIENCE,
+                    TIMEOUT,
                     Duration.ofMillis(10),
                     () -> load.acknowledgedCount() >= enough);
         }

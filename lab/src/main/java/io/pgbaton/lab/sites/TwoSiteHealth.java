@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  * All other nodes must stream from it through that epoch's slots, and both pools must route to it.
  */
 record TwoSiteHealth(SitesCluster cluster) {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     void await() {
         AtomicReference<String> last = new AtomicReference<>("");
         Await.until(
                 () -> "a healthy cluster: " + last.get(),
-                PATIENCE,
+                TIMEOUT,
                 INTERVAL,
                 () -> {
                     Optional<String> lack = lack();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class EtcdLostIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -62,7 +62,7 @@ class EtcdLostIT {
             assertCalled();
             assertRefused("apply", "-f", LabClusterFile.write(lab, "0s").toString());
             lab.restart(old);
-            await().atMost(SOON).until(() -> ADOPTED.writable().containsAll(List.of(old, primary)));
+            await().atMost(TIMEOUT).until(() -> ADOPTED.writable().containsAll(List.of(old, primary)));
             LabAdoption.cli(lab, "keys", "restore", saved, "--overwrite");
             assertGoesOn(before);
             lab.reclone(primary, failOver(primary));
@@ -73,7 +73,7 @@ class EtcdLostIT {
     /** Kills the primary, waits for the failover, and returns the name of the new primary. */
     private static String failOver(String primary) {
         lab.kill(primary);
-        await().atMost(SOON).until(() -> !ADOPTED.topology().primary().equals(primary));
+        await().atMost(TIMEOUT).until(() -> !ADOPTED.topology().primary().equals(primary));
         return ADOPTED.topology().primary();
     }
 
@@ -102,7 +102,7 @@ class EtcdLostIT {
 
     /** Waits for the etcd-behind alert, which warns that no failover is possible. */
     private static void assertCalled() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-backup")
 class ArchiveBacklogIT {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final String SLOT =
             "select restart_lsn from pg_replication_slots where slot_name = 'pgbaton_archive'";
@@ -41,26 +41,26 @@ class ArchiveBacklogIT {
     void shouldLeaveNoGapInTheArchive() throws SQLException {
         // Given: only the slot retains WAL on the standbys
         Lab lab = LAB.lab();
-        MarkerRows orders = new MarkerRows(lab);
+        MarkerRows markerRows = new MarkerRows(lab);
         PostgresServer old = lab.primary().orElseThrow();
         lab.nodes()
                 .forEach(
                         node ->
                                 node.asSuperuser(
                                         "alter system set wal_keep_size = 0;\nalter system set max_slot_wal_keep_size = '10GB';\nselect pg_reload_conf();"));
-        orders.create();
+        markerRows.create();
         LabAdoption.cli(lab, "backup", "now");
         lab.nodes()
                 .forEach(
-                        node -> await().atMost(SOON).until(() -> position(node, SLOT).isPresent()));
+                        node -> await().atMost(TIMEOUT).until(() -> position(node, SLOT).isPresent()));
         old.asSuperuser("alter system set archive_command = 'false';\nselect pg_reload_conf();");
         for (int i = 0; i < 20; i++) {
-            orders.commit("row " + i);
+            markerRows.commit("row " + i);
             old.asSuperuser("select pg_switch_wal();\ncheckpoint;");
         }
         Lsn end = position(old, "select pg_current_wal_lsn()").orElseThrow();
         for (PostgresServer node : lab.nodes()) {
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     position(node, "select pg_last_wal_replay_lsn()")
@@ -71,17 +71,17 @@ class ArchiveBacklogIT {
 
         // When
         lab.kill(old.name());
-        orders.await("row 0");
+        markerRows.await("row 0");
 
         // Then
-        LabAdoption.cli(lab, "restore", "--to", orders.folder().toString(), "--latest");
-        assertThat(orders.restored()).hasSize(20);
+        LabAdoption.cli(lab, "restore", "--to", markerRows.folder().toString(), "--latest");
+        assertThat(markerRows.restored()).hasSize(20);
         lab.restart(old.name());
         Health.await(lab);
         lab.nodes()
                 .forEach(
                         node ->
-                                await().atMost(SOON)
+                                await().atMost(TIMEOUT)
                                         .until(
                                                 () ->
                                                         position(node, SLOT)
@@ -89,7 +89,7 @@ class ArchiveBacklogIT {
                                                                 .isPresent()));
         LabAdoption.reapply(lab, file -> file.replace(lab.repository().section(), ""));
         lab.nodes()
-                .forEach(node -> await().atMost(SOON).until(() -> position(node, SLOT).isEmpty()));
+                .forEach(node -> await().atMost(TIMEOUT).until(() -> position(node, SLOT).isEmpty()));
     }
 
     private static Optional<Lsn> position(PostgresServer node, String query) throws SQLException {

@@ -105,10 +105,10 @@ class BackupIT extends BackupScenarios {
                 .asSuperuser("create table later as select i from generate_series(1, 9999) i;");
 
         // When
-        String told = LabAdoption.cli(lab, "backup", "now", "--incremental");
+        String reported = LabAdoption.cli(lab, "backup", "now", "--incremental");
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .contains("copying the standby ", " backup " + base + "_")
                 .doesNotContain("primary");
         assertThat(LabAdoption.cli(lab, "backup", "list"))
@@ -124,26 +124,26 @@ class BackupIT extends BackupScenarios {
     void shouldTakeABackupIntoEachRepositoryAndRestoreFromEither() throws IOException {
         // Given
         Lab lab = lab();
-        Path folder = lab.run().of("repository");
-        Commands.run("install", "-d", "-o", "postgres", folder.resolve("second").toString());
+        Path directory = lab.run().of("repository");
+        Commands.run("install", "-d", "-o", "postgres", directory.resolve("second").toString());
         for (String file : List.of("nodes.conf", "pgbackrest.conf")) {
             Files.writeString(
-                    folder.resolve(file),
-                    "[global]%nrepo2-path=%s/second%n".formatted(folder),
+                    directory.resolve(file),
+                    "[global]%nrepo2-path=%s/second%n".formatted(directory),
                     StandardOpenOption.APPEND);
         }
 
         // When
-        String told = LabAdoption.cli(lab, "backup", "now");
+        String reported = LabAdoption.cli(lab, "backup", "now");
         LabAdoption.cli(lab, "drill", "now");
         Commands.run("sh", "-c", "rm -r " + lab.repository().files() + "/backup/orders/2*");
-        MarkerRows orders = new MarkerRows(lab);
-        orders.commit("fifth");
-        Path link = Files.createSymbolicLink(lab.run().of("link"), orders.folder().getParent());
+        MarkerRows markerRows = new MarkerRows(lab);
+        markerRows.commit("fifth");
+        Path link = Files.createSymbolicLink(lab.run().of("link"), markerRows.folder().getParent());
         LabAdoption.cli(lab, "restore", "--to", link.resolve("data").toString(), "--latest");
 
         // Then
-        assertThat(told).contains(" in repo1, ").contains(" in repo2 is in the repository");
-        assertThat(orders.restored()).contains("first", "fifth");
+        assertThat(reported).contains(" in repo1, ").contains(" in repo2 is in the repository");
+        assertThat(markerRows.restored()).contains("first", "fifth");
     }
 }

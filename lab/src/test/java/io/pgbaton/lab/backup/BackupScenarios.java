@@ -55,7 +55,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class BackupScenarios {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration LARGE = Duration.ofMinutes(8);
     private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}[-.](?!.*backup).*");
 
@@ -69,25 +69,25 @@ abstract class BackupScenarios {
     void shouldRestoreToAPointInTimeBetweenTwoCommitsAcrossAFailover() {
         // Given
         Lab lab = lab();
-        MarkerRows orders = new MarkerRows(lab);
+        MarkerRows markerRows = new MarkerRows(lab);
         LabAdoption.cli(lab, "backup", "now");
-        orders.create();
-        orders.commit("first");
+        markerRows.create();
+        markerRows.commit("first");
         String old = lab.primary().orElseThrow().name();
         lab.kill(old);
-        Await.until("another primary", PATIENCE, () -> lab.primary().isPresent());
-        orders.await("first");
+        Await.until("another primary", TIMEOUT, () -> lab.primary().isPresent());
+        markerRows.await("first");
         Instant between = Instant.now();
-        orders.commit("second");
+        markerRows.commit("second");
         lab.restart(old);
 
         // When
         LabAdoption.cli(
-                lab, "restore", "--to", orders.folder().toString(), "--time", between.toString());
+                lab, "restore", "--to", markerRows.folder().toString(), "--time", between.toString());
 
         // Then
-        assertThat(orders.live()).containsExactly("first", "second");
-        assertThat(orders.restored()).containsExactly("first");
+        assertThat(markerRows.live()).containsExactly("first", "second");
+        assertThat(markerRows.restored()).containsExactly("first");
     }
 
     /**
@@ -107,10 +107,10 @@ abstract class BackupScenarios {
         LabAdoption.cli(lab, "switchover");
 
         // When
-        String told = LabAdoption.cli(lab, "backup", "now");
+        String reported = LabAdoption.cli(lab, "backup", "now");
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .contains("of " + lab.primary().orElseThrow().name() + " is in the repository");
     }
 
@@ -130,7 +130,7 @@ abstract class BackupScenarios {
 
             // When
             drill = CompletableFuture.supplyAsync(() -> LabAdoption.cli(lab, "drill", "now"));
-            await().atMost(PATIENCE).until(() -> drill.isDone() || waitsForTheArchiver(lab));
+            await().atMost(TIMEOUT).until(() -> drill.isDone() || waitsForTheArchiver(lab));
         } finally {
             change(next, "alter system reset archive_command");
         }
@@ -147,7 +147,7 @@ abstract class BackupScenarios {
         return new EtcdJsonClient(lab)
                 .get(BackupKeys.run(LabClusterFile.CLUSTER, RunKind.DRILL))
                 .map(BackupRun::answer)
-                .filter(doing -> doing.startsWith("waiting for the primary to archive"))
+                .filter(activity -> activity.startsWith("waiting for the primary to archive"))
                 .isPresent();
     }
 
@@ -193,30 +193,30 @@ abstract class BackupScenarios {
         lab.kill("scheduler-1");
         lab.start("scheduler-1");
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
-        MarkerRows orders = new MarkerRows(lab);
-        orders.commit("third");
-        LabAdoption.cli(lab, "restore", "--to", orders.folder().toString(), "--latest");
-        assertThat(orders.restored()).containsExactly("first", "second", "third");
+        MarkerRows markerRows = new MarkerRows(lab);
+        markerRows.commit("third");
+        LabAdoption.cli(lab, "restore", "--to", markerRows.folder().toString(), "--latest");
+        assertThat(markerRows.restored()).containsExactly("first", "second", "third");
         Path missing = segments(lab).getLast();
         Files.delete(missing);
-        orders.commit("fourth");
+        markerRows.commit("fourth");
         lab.primary().orElseThrow().asSuperuser("select pg_switch_wal();");
         Await.until(
-                "a later segment", PATIENCE, () -> segments(lab).getLast().compareTo(missing) > 0);
+                "a later segment", TIMEOUT, () -> segments(lab).getLast().compareTo(missing) > 0);
 
         // When
-        String told = refused(lab, "drill", "now");
+        String reported = refused(lab, "drill", "now");
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .contains(missing.getFileName().toString().substring(0, 24))
                 .contains("is missing from the repository");
         assertThat(alert(lab, "drill-failed")).isPresent();
-        Matcher moment = MOMENT.matcher(told);
+        Matcher moment = MOMENT.matcher(reported);
         assertThat(moment.find()).isTrue();
         LabAdoption.cli(
-                lab, "restore", "--to", orders.folder().toString(), "--time", moment.group(1));
-        assertThat(orders.restored()).contains("first", "second").doesNotContain("fourth");
+                lab, "restore", "--to", markerRows.folder().toString(), "--time", moment.group(1));
+        assertThat(markerRows.restored()).contains("first", "second").doesNotContain("fourth");
     }
 
     @Test
@@ -230,10 +230,10 @@ abstract class BackupScenarios {
         // When
         lab.kill("scheduler-1");
         lab.start("scheduler-1");
-        Await.until("another backup", PATIENCE, () -> !before.containsAll(backups(lab)));
+        Await.until("another backup", TIMEOUT, () -> !before.containsAll(backups(lab)));
 
         // Then
-        Await.until("its end", PATIENCE, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
+        Await.until("its end", TIMEOUT, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
         assertThat(run(lab)).map(BackupRun::author).contains(BackupRun.SCHEDULE);
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
         assertThat(alert(lab, "wal-missing")).isEmpty();
@@ -254,10 +254,10 @@ abstract class BackupScenarios {
         // When
         lab.kill("scheduler-1");
         lab.start("scheduler-1");
-        Await.until("another backup", PATIENCE, () -> !before.containsAll(backups(lab)));
+        Await.until("another backup", TIMEOUT, () -> !before.containsAll(backups(lab)));
 
         // Then
-        Await.until("its end", PATIENCE, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
+        Await.until("its end", TIMEOUT, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
         assertThat(LabAdoption.cli(lab, "drill", "now")).contains("can be restored");
     }
 
@@ -269,16 +269,16 @@ abstract class BackupScenarios {
             throws SQLException {
         // Given
         Lab lab = lab();
-        MarkerRows orders = new MarkerRows(lab);
+        MarkerRows markerRows = new MarkerRows(lab);
         LabAdoption.cli(lab, "backup", "now");
         String before = backups(lab).getLast();
-        orders.commit("x1");
+        markerRows.commit("x1");
         String lsn = select(lab, "select pg_current_wal_insert_lsn()");
-        orders.commit("x2");
+        markerRows.commit("x2");
         String xid =
                 select(lab, "insert into moments values ('x3') returning pg_current_xact_id()");
         lab.primary().orElseThrow().asSuperuser("select pg_create_restore_point('it''s \\ done')");
-        orders.commit("x4");
+        markerRows.commit("x4");
         LabAdoption.cli(lab, "backup", "now");
         String after = backups(lab).getLast();
 
@@ -286,12 +286,12 @@ abstract class BackupScenarios {
         assertThat(restoreWithoutEtcd(lab, "--lsn", lsn))
                 .contains("backup: " + before)
                 .doesNotContain(after);
-        assertThat(orders.restored()).endsWith("x1");
+        assertThat(markerRows.restored()).endsWith("x1");
         assertThat(restoreWithoutEtcd(lab, "--before-xid", xid))
                 .contains("backup: " + before, "(backup " + after + " was not used, because");
-        assertThat(orders.restored()).endsWith("x2");
+        assertThat(markerRows.restored()).endsWith("x2");
         restoreWithoutEtcd(lab, "--restore-point", "it's \\ done");
-        assertThat(orders.restored()).endsWith("x3");
+        assertThat(markerRows.restored()).endsWith("x3");
         assertThatThrownBy(() -> restoreWithoutEtcd(lab, "--restore-point", "misspelled"))
                 .hasMessageContaining("restore point \"misspelled\" is not in the archived WAL");
     }
@@ -308,7 +308,7 @@ abstract class BackupScenarios {
         Path copy = new MarkerRows(lab).folder().resolveSibling("successor");
 
         // When
-        String told =
+        String reported =
                 refused(
                         lab,
                         "pod-restore",
@@ -317,13 +317,13 @@ abstract class BackupScenarios {
                         "--continue-archive");
 
         // Then
-        assertThat(told).contains("the repository is still in use");
+        assertThat(reported).contains("the repository is still in use");
         assertThat(copy).doesNotExist();
     }
 
     private static String restoreWithoutEtcd(Lab lab, String option, String target) {
-        List<String> words = new ArrayList<>(lab.command().words());
-        words.addAll(
+        List<String> command = new ArrayList<>(lab.command().words());
+        command.addAll(
                 List.of(
                         "--etcd=http://127.0.0.1:1",
                         "restore",
@@ -333,7 +333,7 @@ abstract class BackupScenarios {
                         LabClusterFile.write(lab, "0s").toString(),
                         option,
                         target));
-        return Commands.run(words.toArray(String[]::new));
+        return Commands.run(command.toArray(String[]::new));
     }
 
     private static String select(Lab lab, String query) throws SQLException {
@@ -352,13 +352,13 @@ abstract class BackupScenarios {
     void shouldWorkWithAMillionArchivedSegments() throws IOException {
         // Given
         Lab lab = lab();
-        MarkerRows orders = new MarkerRows(lab);
+        MarkerRows markerRows = new MarkerRows(lab);
         Path missing = segments(lab).getLast();
         Path added = LargeArchive.addBeside(missing, 1_000_000);
 
         // When
-        orders.commit("x5");
-        LabAdoption.cli(lab, "restore", "--to", orders.folder().toString(), "--latest");
+        markerRows.commit("x5");
+        LabAdoption.cli(lab, "restore", "--to", markerRows.folder().toString(), "--latest");
         String drill = LabAdoption.cli(lab, "drill", "now");
         List<String> before = backups(lab);
         Files.delete(missing);
@@ -366,7 +366,7 @@ abstract class BackupScenarios {
         lab.start("scheduler-1");
 
         // Then: the gap check requests a backup, and expiry deletes the added segments
-        assertThat(orders.restored()).endsWith("x5");
+        assertThat(markerRows.restored()).endsWith("x5");
         assertThat(drill).contains("can be restored");
         Await.until("another backup", LARGE, () -> !before.containsAll(backups(lab)));
         Await.until("its end", LARGE, () -> run(lab).filter(BackupRun::hasEnded).isPresent());
@@ -384,9 +384,9 @@ abstract class BackupScenarios {
                 .get(Key.alert(LabClusterFile.CLUSTER, name, LabClusterFile.CLUSTER));
     }
 
-    private static String refused(Lab lab, String... words) {
+    private static String refused(Lab lab, String... command) {
         try {
-            return "not refused: " + LabAdoption.cli(lab, words);
+            return "not refused: " + LabAdoption.cli(lab, command);
         } catch (LabFailure e) {
             return e.advice();
         }

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RestoreInPlaceIT {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
     static final AdoptedLab LAB =
@@ -115,7 +115,7 @@ class RestoreInPlaceIT {
 
         // When
         String choices = LabAdoption.cli(LAB.lab(), "restore");
-        String told = restore("--time", first.toString());
+        String reported = restore("--time", first.toString());
 
         // Then
         assertThat(choices)
@@ -123,7 +123,7 @@ class RestoreInPlaceIT {
                         "you can restore to any time since",
                         "ESTIMATED TIME",
                         "--in-place --time TIME");
-        assertThat(told)
+        assertThat(reported)
                 .containsPattern(
                         "restores backup (\\S+) (?s).* restored; .* backup \\1, timeline 1, last commit at 2");
         assertThat(orders().live()).containsExactly("first");
@@ -160,7 +160,7 @@ class RestoreInPlaceIT {
         Commands.run("mv", repository.toString(), away.toString());
 
         // When
-        CompletableFuture<String> told =
+        CompletableFuture<String> reported =
                 CompletableFuture.supplyAsync(
                         () -> {
                             try {
@@ -169,11 +169,11 @@ class RestoreInPlaceIT {
                                 return ended.advice();
                             }
                         });
-        await().atMost(SOON).until(() -> status().contains("cannot go on: "));
+        await().atMost(TIMEOUT).until(() -> status().contains("cannot go on: "));
         LabAdoption.cli(LAB.lab(), "restore", "--cancel");
 
         // Then
-        assertThat(told).succeedsWithin(SOON).asString().contains("canceled by ");
+        assertThat(reported).succeedsWithin(TIMEOUT).asString().contains("canceled by ");
         Commands.run("mv", away.toString(), repository.toString());
         Health.await(LAB.lab());
         assertThat(LAB.topology().epoch()).isGreaterThanOrEqualTo(before.epoch());
@@ -204,7 +204,7 @@ class RestoreInPlaceIT {
     @Order(5)
     void shouldRestoreADatabaseIfAnotherSessionCommitsWhileItIsDropped() throws SQLException {
         // Given
-        await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
         PostgresServer primary = LAB.lab().node(LAB.topology().primary());
         primary.asSuperuser("create database stock");
         primary.asSuperuser("create table sacrificed ()");
@@ -214,10 +214,10 @@ class RestoreInPlaceIT {
         try (StoppedProcess checkpointer = StoppedProcess.of(checkpointer(primary))) {
             target = Instant.now();
             drop = CompletableFuture.runAsync(() -> primary.asSuperuser("drop database stock"));
-            await().atMost(SOON).until(() -> !databases().contains("stock"));
+            await().atMost(TIMEOUT).until(() -> !databases().contains("stock"));
             primary.asSuperuser("create table during_drop ()");
         }
-        assertThat(drop).succeedsWithin(SOON);
+        assertThat(drop).succeedsWithin(TIMEOUT);
 
         // When
         restore("--time", target.toString());
@@ -250,7 +250,7 @@ class RestoreInPlaceIT {
         orders().commit("last");
         List<String> had = orders().live();
         // Retries, because a backup starts automatically after a restore and may still be running.
-        await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
         String old = LAB.topology().primary();
         List<String> others = new ArrayList<>(List.of("pg1", "pg2", "pg3"));
         others.forEach(lab::kill);
@@ -278,7 +278,7 @@ class RestoreInPlaceIT {
         // Given
         Lab lab = LAB.lab();
         lab.nodes().forEach(node -> lab.start(node.name()));
-        await().atMost(SOON).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
         String newest = BackupScenarios.backups(lab).getLast();
         LabAdoption.cli(lab, "switchover");
         orders().commit("newest");
@@ -289,10 +289,10 @@ class RestoreInPlaceIT {
         ageArchive();
 
         // When
-        String told = restore("--latest");
+        String reported = restore("--latest");
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .contains(
                         "restores backup " + newest,
                         "backup %s, timeline %d, last commit at".formatted(newest, timeline));
@@ -312,10 +312,10 @@ class RestoreInPlaceIT {
         orders().drop();
 
         // When
-        String told = restore("--restore-point", "release");
+        String reported = restore("--restore-point", "release");
 
         // Then
-        assertThat(told).contains("will be restored to restore point \"release\"");
+        assertThat(reported).contains("will be restored to restore point \"release\"");
         assertThat(orders().live()).isEqualTo(had);
     }
 
@@ -371,10 +371,10 @@ class RestoreInPlaceIT {
     }
 
     private static String restore(String... more) {
-        List<String> words = new ArrayList<>(List.of("restore", "--in-place"));
-        words.addAll(List.of(more));
-        words.addAll(List.of("--confirm", LabClusterFile.CLUSTER));
-        return LabAdoption.cli(LAB.lab(), words.toArray(String[]::new));
+        List<String> command = new ArrayList<>(List.of("restore", "--in-place"));
+        command.addAll(List.of(more));
+        command.addAll(List.of("--confirm", LabClusterFile.CLUSTER));
+        return LabAdoption.cli(LAB.lab(), command.toArray(String[]::new));
     }
 
     private static String backup() {

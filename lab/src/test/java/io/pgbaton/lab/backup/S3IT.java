@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class S3IT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Creates a table with tens of megabytes of data that compresses poorly. */
     private static final String MUCH =
@@ -67,22 +67,22 @@ class S3IT {
 
     private final Lab lab = LAB.lab();
     private final S3Server s3 = lab.s3();
-    private final MarkerRows orders = new MarkerRows(lab);
+    private final MarkerRows markerRows = new MarkerRows(lab);
 
     @Test
     @Order(1)
     void shouldRestoreFromABucket() {
         // Given
         LabAdoption.cli(lab, "backup", "now");
-        orders.create();
-        orders.commit("first");
+        markerRows.create();
+        markerRows.commit("first");
 
         // When
         restore();
 
         // Then
         assertThat(BackupScenarios.backups(lab)).hasSize(1);
-        assertThat(orders.restored()).containsExactly("first");
+        assertThat(markerRows.restored()).containsExactly("first");
     }
 
     @Test
@@ -90,10 +90,10 @@ class S3IT {
     @Order(2)
     void shouldReportARevokedKeyAndCatchUp() {
         // When
-        String told = backupWithout(s3::revokeKey, "second", s3::grantKey);
+        String reported = backupWithout(s3::revokeKey, "second", s3::grantKey);
 
         // Then
-        assertThat(told).contains("127.0.0.32 rejects the access key").contains("pgbackrest.conf");
+        assertThat(reported).contains("127.0.0.32 rejects the access key").contains("pgbackrest.conf");
         assertThat(LabAdoption.cli(lab, "status")).contains("127.0.0.32 rejects the access key");
         catchUp("first", "second");
     }
@@ -103,10 +103,10 @@ class S3IT {
     @Order(3)
     void shouldReportAFullBucketAndCatchUp() {
         // When
-        String told = backupWithout(s3::fill, "third", s3::free);
+        String reported = backupWithout(s3::fill, "third", s3::free);
 
         // Then
-        assertThat(told).contains("whether the repository is full");
+        assertThat(reported).contains("whether the repository is full");
         assertThat(LabAdoption.cli(lab, "status")).contains("whether the repository is full");
         catchUp("first", "second", "third");
     }
@@ -121,10 +121,10 @@ class S3IT {
         List<String> before = BackupScenarios.backups(lab);
 
         // When
-        String told = broken(s3::uploading, "backup", "now");
+        String reported = broken(s3::uploading, "backup", "now");
 
         // Then
-        assertThat(told).contains("127.0.0.32:443 is unreachable");
+        assertThat(reported).contains("127.0.0.32:443 is unreachable");
         assertThat(BackupScenarios.backups(lab)).isEqualTo(before);
 
         // When
@@ -139,10 +139,10 @@ class S3IT {
     @Order(5)
     void shouldNotLeaveAPartialCopyIfTheConnectionBreaks() {
         // Given
-        Path data = orders.folder().resolveSibling("broken");
+        Path data = markerRows.folder().resolveSibling("broken");
 
         // When
-        String told =
+        String reported =
                 broken(
                         () -> size(data) > SOME_BYTES,
                         "restore",
@@ -151,14 +151,14 @@ class S3IT {
                         "--latest");
 
         // Then: pg_control is missing, so PostgreSQL cannot start on the partial copy
-        assertThat(told).contains("127.0.0.32:443 is unreachable");
+        assertThat(reported).contains("127.0.0.32:443 is unreachable");
         assertThat(data.resolve("global/pg_control")).doesNotExist();
 
         // When
         restore();
 
         // Then
-        assertThat(orders.restored()).containsExactly("first", "second", "third");
+        assertThat(markerRows.restored()).containsExactly("first", "second", "third");
     }
 
     /**
@@ -168,7 +168,7 @@ class S3IT {
     private String backupWithout(Runnable take, String commit, Runnable giveBack) {
         take.run();
         try {
-            orders.commit(commit);
+            markerRows.commit(commit);
             primary().asSuperuser("select pg_switch_wal();");
             awaitArchiver("last_failed_time > coalesce(last_archived_time, '-infinity')");
             return refused("backup", "now");
@@ -184,30 +184,30 @@ class S3IT {
     private void catchUp(String... commits) {
         awaitArchived();
         restore();
-        assertThat(orders.restored()).containsExactly(commits);
+        assertThat(markerRows.restored()).containsExactly(commits);
         LabAdoption.cli(lab, "backup", "now");
         assertThat(LabAdoption.cli(lab, "status")).doesNotContain("backup-failed");
     }
 
     private void restore() {
-        LabAdoption.cli(lab, "restore", "--to", orders.folder().toString(), "--latest");
+        LabAdoption.cli(lab, "restore", "--to", markerRows.folder().toString(), "--latest");
     }
 
     /**
      * Runs a command, disconnects the S3 server as soon as {@code midst} is true, and returns the
      * error message. Lowers io-timeout meanwhile, because pgBackRest waits several times that long.
      */
-    private String broken(BooleanSupplier midst, String... words) {
+    private String broken(BooleanSupplier midst, String... command) {
         change("io-timeout=4", "io-timeout=1");
-        CompletableFuture<String> told = CompletableFuture.supplyAsync(() -> refused(words));
+        CompletableFuture<String> reported = CompletableFuture.supplyAsync(() -> refused(command));
         try {
             Await.until(
-                    "the midst of " + words[0],
-                    PATIENCE,
+                    "the midst of " + command[0],
+                    TIMEOUT,
                     Duration.ofMillis(20),
-                    () -> told.isDone() || midst.getAsBoolean());
+                    () -> reported.isDone() || midst.getAsBoolean());
             lab.cut(s3.host());
-            return told.join();
+            return reported.join();
         } finally {
             lab.heal(s3.host());
             change("io-timeout=1", "io-timeout=4");
@@ -223,9 +223,9 @@ class S3IT {
         }
     }
 
-    private String refused(String... words) {
+    private String refused(String... command) {
         try {
-            return "not refused: " + LabAdoption.cli(lab, words);
+            return "not refused: " + LabAdoption.cli(lab, command);
         } catch (LabFailure e) {
             return e.advice();
         }
@@ -248,7 +248,7 @@ class S3IT {
     private void awaitArchiver(String state) {
         Await.until(
                 "the archiver: " + state,
-                PATIENCE,
+                TIMEOUT,
                 () -> ask("select " + state + " from pg_stat_archiver").equals("t"));
     }
 
@@ -263,11 +263,11 @@ class S3IT {
         }
     }
 
-    private static long size(Path folder) {
-        if (!Files.isDirectory(folder)) {
+    private static long size(Path directory) {
+        if (!Files.isDirectory(directory)) {
             return 0;
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException | UncheckedIOException e) {
             // The restore creates and removes files during the scan.

@@ -29,6 +29,6 @@ class WalGIT extends BackupScenarios {
 
     static boolean installed() {
         return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "wal-g")));
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "wal-g")));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Properties;
  */
 public final class JudgedClients implements AutoCloseable {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int CLIENTS = 4;
     private static final int ANSWERS = 10;
     private static final int LISTS = 10_000;
@@ -58,7 +58,7 @@ public final class JudgedClients implements AutoCloseable {
 
     /** Waits until every client receives responses again. */
     public void awaitService() {
-        clients.awaitAnswers(ANSWERS, SOON);
+        clients.awaitAnswers(ANSWERS, TIMEOUT);
     }
 
     /**

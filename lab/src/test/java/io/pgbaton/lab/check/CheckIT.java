@@ -25,7 +25,7 @@ class CheckIT {
 
     @ParameterizedTest
     @ValueSource(ints = {14, 18})
-    void shouldFindAClusterFromOneStandbyAndChangeNothing(int major, @TempDir Path folder)
+    void shouldFindAClusterFromOneStandbyAndChangeNothing(int major, @TempDir Path directory)
             throws IOException {
         try (UnmanagedServers servers = UnmanagedServers.of(major)) {
             // Given
@@ -36,7 +36,7 @@ class CheckIT {
             db1.set("wal_keep_size", "0");
             String nextId = "select pg_snapshot_xmax(pg_current_snapshot())";
             String before = db1.sql(nextId);
-            Path file = folder.resolve("cluster.yaml");
+            Path file = directory.resolve("cluster.yaml");
 
             // When
             CheckResult checked =
@@ -201,8 +201,8 @@ class CheckIT {
             assertThat(stalled.sql("select count(*) from orders")).isEqualTo("0");
             assertThat(List.of(both.outputAsLine(), swapped.outputAsLine()))
                     .allSatisfy(
-                            said ->
-                                    assertThat(said)
+                            output ->
+                                    assertThat(output)
                                             .contains(
                                                     "seems to be managed by pg_auto_failover",
                                                     "No confirmed commit would be lost, if %s is promoted."

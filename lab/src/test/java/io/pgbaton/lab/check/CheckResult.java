@@ -20,12 +20,12 @@ public record CheckResult(int status, String out, String err) {
      * Runs {@code pgbaton check} with the password in PGPASSWORD, and asserts that the output does
      * not contain it.
      */
-    public static CheckResult by(CommandJvm jvm, String password, String... words) {
+    public static CheckResult by(CommandJvm jvm, String password, String... arguments) {
         List<String> command = new ArrayList<>(jvm.words());
         command.add("check");
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         CheckResult checked = of(command, Map.of("PGPASSWORD", password), "");
-        System.out.println("check " + String.join(" ", words) + "\n" + checked.out + checked.err);
+        System.out.println("check " + String.join(" ", arguments) + "\n" + checked.out + checked.err);
         if (!password.isEmpty()) {
             assertThat(checked.out + checked.err).doesNotContain(password);
         }

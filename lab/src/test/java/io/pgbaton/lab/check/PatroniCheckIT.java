@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long-check")
 class PatroniCheckIT {
 
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private static final String CONFIGURATION =
             """
@@ -106,9 +106,9 @@ class PatroniCheckIT {
     }
 
     private static CheckResult check(UnmanagedServers servers, String... options) {
-        List<String> words = new ArrayList<>(List.of("-h", "10.77.0.1", "-U", "postgres"));
-        words.addAll(List.of(options));
-        return servers.check(words.toArray(String[]::new));
+        List<String> command = new ArrayList<>(List.of("-h", "10.77.0.1", "-U", "postgres"));
+        command.addAll(List.of(options));
+        return servers.check(command.toArray(String[]::new));
     }
 
     private static void startPatroni(UnmanagedServer host, UnmanagedServer store, Path tls)
@@ -134,7 +134,7 @@ class PatroniCheckIT {
     private static void awaitMembers(UnmanagedServer host, String role) {
         Await.until(
                 "Patroni to list a " + role,
-                SOON,
+                TIMEOUT,
                 Duration.ofSeconds(1),
                 () -> {
                     try {

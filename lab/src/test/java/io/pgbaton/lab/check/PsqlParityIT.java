@@ -288,18 +288,18 @@ class PsqlParityIT {
                 directory);
     }
 
-    private List<String> check(List<String> prefix, String... words) {
+    private List<String> check(List<String> prefix, String... command) {
         return command(
                 prefix,
                 command(Objects.requireNonNull(servers).jvm().words(), List.of("check")),
-                words);
+                command);
     }
 
     private static List<String> command(
-            List<String> prefix, List<String> program, String... words) {
+            List<String> prefix, List<String> program, String... arguments) {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(program);
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return command;
     }
 
@@ -315,12 +315,12 @@ class PsqlParityIT {
             return "!" + e.getMessage();
         }
         String refusal = "";
-        Duration patience = Duration.ofSeconds(60);
+        Duration timeout = Duration.ofSeconds(60);
         for (NodeAddress server : login.string().servers()) {
             try (Session session =
                     new LibpqDialer()
-                            .connect(server, login.forServer(server, "parity"), patience)) {
-                return String.valueOf(session.query(WHO, patience).single());
+                            .connect(server, login.forServer(server, "parity"), timeout)) {
+                return String.valueOf(session.query(WHO, timeout).single());
             } catch (NodeException e) {
                 refusal = "!" + e.getMessage();
             }

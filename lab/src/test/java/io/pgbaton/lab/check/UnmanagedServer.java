@@ -24,7 +24,7 @@ final class UnmanagedServer {
 
     static final String NETWORK = "10.77.0.";
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final int number;
     private final int major;
@@ -107,7 +107,7 @@ final class UnmanagedServer {
     }
 
     /** Runs a PostgreSQL program on this host as the user postgres, and returns its output. */
-    String run(String program, String... words) {
+    String run(String program, String... arguments) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -122,7 +122,7 @@ final class UnmanagedServer {
                                 "env",
                                 "HOME=" + home,
                                 programs(major).resolve(program).toString()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         return Commands.run(command.toArray(String[]::new)).strip();
     }
 
@@ -152,7 +152,7 @@ final class UnmanagedServer {
 
     /** Runs each statement as the superuser in its own transaction, and returns the output. */
     String sql(String... statements) {
-        List<String> words =
+        List<String> command =
                 new ArrayList<>(
                         List.of(
                                 "-XAtq",
@@ -164,8 +164,8 @@ final class UnmanagedServer {
                                 port(),
                                 "-d",
                                 "postgres"));
-        Stream.of(statements).forEach(statement -> words.addAll(List.of("-c", statement)));
-        return run("psql", words.toArray(String[]::new));
+        Stream.of(statements).forEach(statement -> command.addAll(List.of("-c", statement)));
+        return run("psql", command.toArray(String[]::new));
     }
 
     private String port() {
@@ -187,7 +187,7 @@ final class UnmanagedServer {
     void await(String condition) {
         Await.until(
                 name() + " to say that " + condition,
-                SOON,
+                TIMEOUT,
                 () -> sql("select " + condition).equals("t"));
     }
 

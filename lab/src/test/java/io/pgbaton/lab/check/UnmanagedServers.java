@@ -116,12 +116,12 @@ final class UnmanagedServers implements AutoCloseable {
     }
 
     /** Runs {@code pgbaton check} with the given arguments, and with the password in PGPASSWORD. */
-    CheckResult check(String... words) {
-        return CheckResult.by(jvm(), PASSWORD, words);
+    CheckResult check(String... command) {
+        return CheckResult.by(jvm(), PASSWORD, command);
     }
 
-    CheckResult checkWithoutPassword(String... words) {
-        return CheckResult.by(jvm(), "", words);
+    CheckResult checkWithoutPassword(String... command) {
+        return CheckResult.by(jvm(), "", command);
     }
 
     CommandJvm jvm() {

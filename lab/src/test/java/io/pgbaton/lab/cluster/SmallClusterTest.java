@@ -12,12 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SmallClusterTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldHaveAValidClusterFile() {
         // Given
-        RunFolder run = new RunFolder(folder);
+        RunFolder run = new RunFolder(directory);
         SmallCluster cluster = SmallCluster.of(30, run);
 
         // When
@@ -42,7 +42,7 @@ class SmallClusterTest {
     @Test
     void shouldHaveNodeNamesThatAreUniqueAcrossClusters() {
         // When
-        RunFolder run = new RunFolder(folder);
+        RunFolder run = new RunFolder(directory);
 
         // Then
         assertThat(SmallCluster.of(2, run).nodes())

@@ -17,7 +17,7 @@ import picocli.CommandLine;
 /** Tests that invalid options are rejected before any server starts. */
 class LabInputTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "0", "2", "5"})
@@ -53,11 +53,11 @@ class LabInputTest {
         assertThatThrownBy(rest::call)
                 .isInstanceOfSatisfying(
                         LabFailure.class,
-                        told -> {
-                            assertThat(told.what())
+                        reported -> {
+                            assertThat(reported.what())
                                     .startsWith("--clusters " + clusters)
                                     .endsWith(": specify a number from 1 to 50");
-                            assertThat(told.advice()).isEmpty();
+                            assertThat(reported.advice()).isEmpty();
                         });
     }
 
@@ -76,10 +76,10 @@ class LabInputTest {
 
     @Test
     void shouldRejectAnUnwritableResultsPath() {
-        assertThatThrownBy(() -> JsonFile.check(folder.resolve("none/results.json")))
+        assertThatThrownBy(() -> JsonFile.check(directory.resolve("none/results.json")))
                 .isInstanceOf(LabFailure.class)
-                .hasMessageContaining(folder.resolve("none") + " is not a writable directory");
-        assertThatThrownBy(() -> JsonFile.check(folder))
+                .hasMessageContaining(directory.resolve("none") + " is not a writable directory");
+        assertThatThrownBy(() -> JsonFile.check(directory))
                 .isInstanceOf(LabFailure.class)
                 .hasMessageContaining("is a directory");
     }
@@ -87,7 +87,7 @@ class LabInputTest {
     @Test
     void shouldWriteResultsToTheRequestedPath() throws IOException {
         // Given
-        Path file = folder.resolve("results.json");
+        Path file = directory.resolve("results.json");
         JsonFile json = new JsonFile();
         new CommandLine(json).parseArgs("--json", file.toString());
 

@@ -29,8 +29,8 @@ class ManualLabTest {
         String script = Files.readString(Path.of("../pgbaton"));
 
         // Then: the script's help lists the command
-        Pattern told = Pattern.compile("(?m)^  (\\S.* \\| )?" + command.words().getFirst() + " ");
-        assertThat(told.matcher(script).find()).as(command.toString()).isTrue();
+        Pattern reported = Pattern.compile("(?m)^  (\\S.* \\| )?" + command.words().getFirst() + " ");
+        assertThat(reported.matcher(script).find()).as(command.toString()).isTrue();
     }
 
     @ParameterizedTest

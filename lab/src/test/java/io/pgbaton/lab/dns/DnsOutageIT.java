@@ -166,7 +166,7 @@ class DnsOutageIT {
         }
         Await.until(
                 "the event of the failover",
-                NamedCluster.SOON,
+                NamedCluster.TIMEOUT,
                 () ->
                         LabAdoption.cli(lab, "events", "--json")
                                 .contains("\"epoch\":" + CLUSTER.topology().epoch() + ","));
@@ -209,7 +209,7 @@ class DnsOutageIT {
             String noticed = "name=%s addresses=[%s]".formatted(LabNames.of(node), wrong);
             Await.until(
                     "the services to see the wrong record",
-                    NamedCluster.SOON,
+                    NamedCluster.TIMEOUT,
                     () ->
                             Stream.of("configurator", "coordinator")
                                     .allMatch(kind -> logsOf(kind).contains(noticed)));
@@ -249,7 +249,7 @@ class DnsOutageIT {
             statement.execute("select pg_reload_conf()");
             Await.until(
                     "the standby to reconnect",
-                    NamedCluster.SOON,
+                    NamedCluster.TIMEOUT,
                     () -> !named.streamsFrom(standby, address));
 
             // When

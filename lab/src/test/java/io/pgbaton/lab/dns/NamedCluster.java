@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** Helper methods for the DNS tests, for a lab whose servers are declared by host name. */
 record NamedCluster(AdoptedLab cluster) {
-    static final Duration SOON = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * Waits until an IP address is recorded for each pair of nodes, and the standbys connect to the
@@ -37,7 +37,7 @@ record NamedCluster(AdoptedLab cluster) {
     void awaitRoutesTo(String target, String address) {
         Await.until(
                 () -> "routes to %s at %s: %s".formatted(target, address, identities().routes()),
-                SOON,
+                TIMEOUT,
                 Duration.ofMillis(100),
                 () ->
                         cluster.lab().plan().nodeNames().stream()
@@ -49,7 +49,7 @@ record NamedCluster(AdoptedLab cluster) {
                                                                         .address(source, target))));
         Await.until(
                 "the pools' hosts file to have " + address,
-                SOON,
+                TIMEOUT,
                 () -> poolHosts().contains(address + " " + LabNames.of(target)));
     }
 
@@ -59,7 +59,7 @@ record NamedCluster(AdoptedLab cluster) {
         for (String standby : lab.plan().nodeNames()) {
             Await.until(
                     standby + " to use hostaddr " + address,
-                    SOON,
+                    TIMEOUT,
                     () -> standby.equals(primary) || streamsFrom(standby, address));
         }
         awaitRoutesTo(primary, address);
@@ -83,7 +83,7 @@ record NamedCluster(AdoptedLab cluster) {
     }
 
     void awaitPrimaryOtherThan(String old) {
-        Await.until("a failover", SOON, () -> !cluster.topology().primary().equals(old));
+        Await.until("a failover", TIMEOUT, () -> !cluster.topology().primary().equals(old));
     }
 
     Identities identities() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests a failover while a long-running query on a standby blocks WAL replay indefinitely. */
 class BusyStandbyIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -35,17 +35,17 @@ class BusyStandbyIT {
                 Connection reader = busy.connect(Role.APP, "orders")) {
             CLUSTER.awaitWrites(load);
             execute(writer, "CREATE TABLE report AS SELECT 1 AS id");
-            Await.until("the table on the standby", SOON, () -> there(busy));
+            Await.until("the table on the standby", TIMEOUT, () -> there(busy));
             reader.setAutoCommit(false);
             execute(reader, "SELECT * FROM report");
             execute(writer, "TRUNCATE report");
-            Await.until("replay to wait for the report", SOON, () -> waits(busy));
+            Await.until("replay to wait for the report", TIMEOUT, () -> waits(busy));
 
             // When
             CLUSTER.lab().kill(old);
 
             // Then
-            Await.until("another primary", SOON, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         } finally {
             busy.asSuperuser("ALTER SYSTEM RESET max_standby_streaming_delay");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class FailoverIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -47,7 +47,7 @@ class FailoverIT {
         String foretold = LabAdoption.cli(lab, "status");
 
         // When
-        DrillOutcome outcome = drill(FailoverDrill.Listener.NOBODY);
+        DrillOutcome outcome = drill(FailoverDrill.Listener.NONE);
 
         // Then
         assertThat(outcome.good()).as("%s", outcome).isTrue();
@@ -86,7 +86,7 @@ class FailoverIT {
         assertThat(outcome.good()).as("%s", outcome).isTrue();
         lab.reclone(outcome.oldPrimary(), outcome.writable().getFirst());
         lab.start(decider);
-        await().atMost(SOON).untilAsserted(() -> assertThat(ADOPTED.etcd().get(key)).isPresent());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ADOPTED.etcd().get(key)).isPresent());
     }
 
     /** Tests I14: a fenced primary is never left fenced indefinitely [H1]. */
@@ -101,7 +101,7 @@ class FailoverIT {
 
             // When
             alarm.raise();
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     etcd.get(Key.recovery(LabClusterFile.CLUSTER))
@@ -111,7 +111,7 @@ class FailoverIT {
             long reachable = System.nanoTime();
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () ->
                                     assertThat(etcd.get(Key.topology(LabClusterFile.CLUSTER)))

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-monitoring")
 class KafkaFallbackIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final int FORGED_ROUNDS = 50;
 
@@ -55,7 +55,7 @@ class KafkaFallbackIT {
                 new EventPublisher(
                         new Brokers(lab.kafkaBootstrap(), Map.of()), "/pgbaton/health-monitor/a")) {
             forger.signWith(new SigningKey());
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () -> {
                                 forgeDeath(forger, before.primary());
@@ -67,7 +67,7 @@ class KafkaFallbackIT {
             long enough =
                     forger.published()
                             + (long) FORGED_ROUNDS * VANTAGES.size() * lab.nodes().size();
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () -> {
                                 forgeDeath(forger, before.primary());
@@ -83,7 +83,7 @@ class KafkaFallbackIT {
             lab.kill(before.primary());
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> !CLUSTER.topology().primary().equals(before.primary()));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         }

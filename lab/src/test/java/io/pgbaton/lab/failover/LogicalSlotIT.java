@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LogicalSlotIT {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final String WAITING_CONSUMERS =
             "select count(*) from pg_stat_activity where wait_event = 'WaitForStandbyConfirmation'";
@@ -66,7 +66,7 @@ class LogicalSlotIT {
         String streaming = "select count(*) from pg_stat_replication where state = 'streaming'";
         Await.until(
                 "both consumers to stream",
-                SOON,
+                TIMEOUT,
                 () ->
                         numbers(primary(), Role.CONTROL, streaming)
                                 .contains(lab.nodes().size() + 1L));
@@ -118,7 +118,7 @@ class LogicalSlotIT {
                 "set synchronous_commit = local; insert into " + LoadClient.TABLE + " values (-1)");
         Await.until(
                 "both consumers to wait",
-                SOON,
+                TIMEOUT,
                 () -> numbers(old, Role.CONTROL, WAITING_CONSUMERS).contains(2L));
 
         // When
@@ -159,7 +159,7 @@ class LogicalSlotIT {
         String standby = CLUSTER.topology().voters().iterator().next();
         lab.kill(standby);
         Await.until(
-                "the rule to shrink", SOON, () -> !CLUSTER.topology().voters().contains(standby));
+                "the rule to shrink", TIMEOUT, () -> !CLUSTER.topology().voters().contains(standby));
 
         // Then
         assertConsumersHaveExactlyThePrimarysRows();
@@ -202,19 +202,19 @@ class LogicalSlotIT {
         for (PostgresServer node : lab.nodes()) {
             Await.until(
                     "an empty setting on " + node.name(),
-                    SOON,
+                    TIMEOUT,
                     () -> numbers(node, Role.CONTROL, length).contains(0L));
         }
         assertConsumersHaveExactlyThePrimarysRows();
     }
 
     private void awaitReplaced(PostgresServer old) {
-        Await.until("another primary", SOON, () -> !primary().name().equals(old.name()));
+        Await.until("another primary", TIMEOUT, () -> !primary().name().equals(old.name()));
     }
 
     private void awaitSynchronized() {
         Health.await(lab);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(2, TimeUnit.SECONDS)
                 .untilAsserted(
                         () ->
@@ -226,7 +226,7 @@ class LogicalSlotIT {
     private void assertConsumersHaveExactlyThePrimarysRows() {
         CLUSTER.awaitWrites(load);
         Set<Long> committed = rows();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(1, TimeUnit.SECONDS)
                 .untilAsserted(
                         () -> {
@@ -238,7 +238,7 @@ class LogicalSlotIT {
                                     .isEmpty();
                         });
         // A consumer can receive a row shortly before its commit becomes visible.
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             Set<Long> received = new HashSet<>(consumers.receivedByDebezium());

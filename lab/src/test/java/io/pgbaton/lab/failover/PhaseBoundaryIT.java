@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class PhaseBoundaryIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static @TempDir Path folder;
     private static BoundaryTrigger trigger;
@@ -61,11 +61,11 @@ class PhaseBoundaryIT {
 
     private static Lab lab;
 
-    private boolean mended;
+    private boolean repaired;
 
     private static LabBuilder withBoundaries(LabBuilder builder) {
         trigger = new BoundaryTrigger(folder.resolve("trigger"));
-        assertThat(trigger.folder().toFile().mkdir()).isTrue();
+        assertThat(trigger.directory().toFile().mkdir()).isTrue();
         return builder.newestPostgres()
                 .jvmOption(ServiceKind.FAILOVER_COORDINATOR, BoundaryAgent.option(folder, trigger));
     }
@@ -86,7 +86,7 @@ class PhaseBoundaryIT {
      */
     @AfterEach
     void letGoOn() {
-        if (!mended) {
+        if (!repaired) {
             trigger.victim().ifPresent(victim -> lab.signal(victim.instance(), "CONT"));
             awaitStarts();
         }
@@ -165,9 +165,9 @@ class PhaseBoundaryIT {
 
             // When
             alarm.raise();
-            await().atMost(SOON).until(() -> trigger.victim().isPresent());
+            await().atMost(TIMEOUT).until(() -> trigger.victim().isPresent());
             alarm.reconnectPrimary();
-            await().atMost(SOON).until(() -> topology().epoch().compareTo(before.epoch()) > 0);
+            await().atMost(TIMEOUT).until(() -> topology().epoch().compareTo(before.epoch()) > 0);
             thaw.mended();
 
             // Then
@@ -192,14 +192,14 @@ class PhaseBoundaryIT {
         // When
         DrillOutcome outcome;
         try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {
-            outcome = drill.run(FailoverDrill.Listener.NOBODY);
+            outcome = drill.run(FailoverDrill.Listener.NONE);
         }
 
         // Then
         assertThat(outcome.good() && outcome.moved()).as("%s", outcome).isTrue();
         assertThat(outcome.load().failedStatements()).as("%s", outcome).isZero();
         assertThat(SwitchoverOrder.awaitEnd(lab).state()).isEqualTo(SwitchoverRequest.State.DONE);
-        mended = true;
+        repaired = true;
     }
 
     private static void assertThatTheJournalIsDone(RecoveryPhase hitAt) {
@@ -226,7 +226,7 @@ class PhaseBoundaryIT {
             assertThat(lab.state(dead)).isEqualTo(HostState.DOWN);
             starting = CompletableFuture.runAsync(() -> lab.start(dead));
         }
-        mended = true;
+        repaired = true;
     }
 
     private static Topology topology() {
@@ -256,7 +256,7 @@ class PhaseBoundaryIT {
                 String gone =
                         "term ended cluster=%s token=%d"
                                 .formatted(LabClusterFile.CLUSTER, victim.token());
-                await().atMost(SOON).until(() -> log(victim.instance()).contains(gone));
+                await().atMost(TIMEOUT).until(() -> log(victim.instance()).contains(gone));
             }
         }
 

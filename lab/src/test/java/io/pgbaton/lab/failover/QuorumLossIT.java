@@ -47,7 +47,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class QuorumLossIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> DEAD_MEMBERS = List.of("etcd2", "etcd3");
     private static final List<InetSocketAddress> COORDINATORS =
             List.of(
@@ -66,7 +66,7 @@ class QuorumLossIT {
 
     @BeforeEach
     void awaitDecider() {
-        await().atMost(SOON).until(QuorumLossIT::somebodyDecides);
+        await().atMost(TIMEOUT).until(QuorumLossIT::somebodyDecides);
     }
 
     @Test
@@ -91,7 +91,7 @@ class QuorumLossIT {
             DEAD_MEMBERS.forEach(lab::start);
 
             // Then
-            await().atMost(SOON).until(QuorumLossIT::somebodyDecides);
+            await().atMost(TIMEOUT).until(QuorumLossIT::somebodyDecides);
             ADOPTED.assertWritesGoOn(load, primary.name());
             assertThat(ADOPTED.topology()).isEqualTo(before);
         }
@@ -131,7 +131,7 @@ class QuorumLossIT {
 
         @Override
         public void killed(String node, Instant at) {
-            await().atMost(SOON).until(() -> sawItDeadForLong.size() == 3);
+            await().atMost(TIMEOUT).until(() -> sawItDeadForLong.size() == 3);
             assertThat(new ClusterInspector(lab.nodes()).writable()).isEmpty();
             assertThatStatusTellsIt(node);
             assertThatTheReportHasTheNodesButNoSecret(node);
@@ -151,7 +151,7 @@ class QuorumLossIT {
 
     private static void loseQuorum() {
         DEAD_MEMBERS.forEach(lab::kill);
-        await().atMost(SOON).until(() -> !somebodyDecides());
+        await().atMost(TIMEOUT).until(() -> !somebodyDecides());
     }
 
     private static boolean somebodyDecides() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class ReadinessIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -133,7 +133,7 @@ class ReadinessIT {
         primary.asSuperuser("SELECT pg_reload_conf()");
         Await.until(
                 "its slot to be lost",
-                SOON,
+                TIMEOUT,
                 () -> {
                     writeWal(primary);
                     return lost(primary);
@@ -143,7 +143,7 @@ class ReadinessIT {
         CLUSTER.lab().restart(away);
 
         // Then
-        Await.until("a new copy with a slot of its own", SOON, () -> !lost(primary));
+        Await.until("a new copy with a slot of its own", TIMEOUT, () -> !lost(primary));
         Health.await(CLUSTER.lab());
         primary.asSuperuser("ALTER SYSTEM RESET max_slot_wal_keep_size");
         primary.asSuperuser("ALTER SYSTEM RESET wal_keep_size");

@@ -17,7 +17,7 @@ import java.util.List;
  */
 record ReadinessView(SharedLab cluster) {
 
-    static final Duration SOON = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     PostgresServer primary() {
         return cluster.lab().node(cluster.topology().primary());
@@ -69,10 +69,10 @@ record ReadinessView(SharedLab cluster) {
     }
 
     void awaitAlert(String part) {
-        Await.until("an alert that says " + part, SOON, () -> alert().contains(part));
+        Await.until("an alert that says " + part, TIMEOUT, () -> alert().contains(part));
     }
 
     void awaitNoAlert() {
-        Await.until("the end of the alert", SOON, () -> alert().isEmpty());
+        Await.until("the end of the alert", TIMEOUT, () -> alert().isEmpty());
     }
 }

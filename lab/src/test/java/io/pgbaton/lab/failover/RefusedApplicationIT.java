@@ -55,7 +55,7 @@ class RefusedApplicationIT {
         }
         VIEW.awaitNoAlert();
         Await.until(
-                "the application to be served", ReadinessView.SOON, RefusedApplicationIT::served);
+                "the application to be served", ReadinessView.TIMEOUT, RefusedApplicationIT::served);
     }
 
     /**
@@ -74,13 +74,13 @@ class RefusedApplicationIT {
         try {
             Await.until(
                     "the alert pool-shut",
-                    ReadinessView.SOON,
+                    ReadinessView.TIMEOUT,
                     () -> !served() && poolShut().contains("logins as app"));
         } finally {
             VIEW.primary().setPasswords();
         }
         Await.until(
-                "the end of the alert", ReadinessView.SOON, () -> served() && poolShut().isEmpty());
+                "the end of the alert", ReadinessView.TIMEOUT, () -> served() && poolShut().isEmpty());
     }
 
     private static String poolShut() {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long-recovery")
 class ReplayLagIT {
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -68,7 +68,7 @@ class ReplayLagIT {
             }
             Await.until(
                     "the failover",
-                    SOON,
+                    TIMEOUT,
                     () -> !CLUSTER.topology().primary().equals(primary.name()));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         }
@@ -92,10 +92,10 @@ class ReplayLagIT {
             // When: the stall outlasts the usual timeouts
             Consumer<String> begin = stall.equals("freeze") ? lab::freeze : lab::cut;
             begin.accept(primary.name());
-            Await.until("the failover to be postponed", SOON, ReplayLagIT::isWaitingForReplay);
+            Await.until("the failover to be postponed", TIMEOUT, ReplayLagIT::isWaitingForReplay);
             Await.until(
                     "five seconds without a message",
-                    SOON,
+                    TIMEOUT,
                     () ->
                             ControlQuery.value(
                                             one,
@@ -112,7 +112,7 @@ class ReplayLagIT {
         }
         Await.until(
                 "the short timeout",
-                SOON,
+                TIMEOUT,
                 () -> ControlQuery.value(one, "show wal_receiver_timeout").equals("3s"));
     }
 
@@ -129,13 +129,13 @@ class ReplayLagIT {
 
                 // When
                 lab.freeze(primary.name());
-                Await.until("the failover to be postponed", SOON, ReplayLagIT::isWaitingForReplay);
+                Await.until("the failover to be postponed", TIMEOUT, ReplayLagIT::isWaitingForReplay);
             }
 
             // Then
             Await.until(
                     "the failover",
-                    SOON,
+                    TIMEOUT,
                     () -> !CLUSTER.topology().primary().equals(primary.name()));
             lab.kill(primary.name());
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
@@ -153,7 +153,7 @@ class ReplayLagIT {
         for (String voter : before.rule().voters()) {
             Await.until(
                     "the long timeout on " + voter,
-                    SOON,
+                    TIMEOUT,
                     () ->
                             ControlQuery.value(lab.node(voter), "show wal_receiver_timeout")
                                     .equals("1min"));

@@ -60,14 +60,14 @@ class ReplicationLoginIT {
             VIEW.awaitAlert("cannot log in to this node as the replication role " + ROLE);
             Await.until(
                     "a status without a promise",
-                    ReadinessView.SOON,
+                    ReadinessView.TIMEOUT,
                     () -> !VIEW.status().contains("takes over"));
             assertThat(streams()).isEqualTo(streams);
 
             CLUSTER.lab().kill(old);
             Await.until(
                     "a refusal with the cause",
-                    ReadinessView.SOON,
+                    ReadinessView.TIMEOUT,
                     () -> refusal().contains("password authentication failed"));
             assertThat(refusal()).contains(secrets.passFile().toString());
         } finally {
@@ -75,7 +75,7 @@ class ReplicationLoginIT {
         }
         Await.until(
                 "another primary",
-                ReadinessView.SOON,
+                ReadinessView.TIMEOUT,
                 () -> !CLUSTER.topology().primary().equals(old));
         VIEW.primary().setPasswords();
         passFile("*", secrets.password(Role.REPLICATION));
@@ -132,7 +132,7 @@ class ReplicationLoginIT {
                     .contains("not known", "grants.sql has not been run");
             Await.until(
                     "a status that says so",
-                    ReadinessView.SOON,
+                    ReadinessView.TIMEOUT,
                     () -> VIEW.status().contains("that is untested"));
             VIEW.awaitNoAlert();
         } finally {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class StartWithoutEtcdIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> MEMBERS = List.of("etcd2", "etcd3");
 
     @RegisterExtension static final SharedLab CLUSTER = new SharedLab();
@@ -65,7 +65,7 @@ class StartWithoutEtcdIT {
         // Given
         String old = CLUSTER.topology().primary();
         lab.kill(old);
-        await().atMost(SOON).until(() -> !CLUSTER.topology().primary().equals(old));
+        await().atMost(TIMEOUT).until(() -> !CLUSTER.topology().primary().equals(old));
         MEMBERS.forEach(lab::kill);
 
         // When
@@ -106,7 +106,7 @@ class StartWithoutEtcdIT {
                                 .formatted(before.rule().standbyNames()));
         lab.restart(missing);
         startEtcd();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .untilAsserted(
                         () ->
@@ -129,14 +129,14 @@ class StartWithoutEtcdIT {
     private void restartAndAwaitLog(String node, String text) throws IOException {
         int known = Files.readString(lab.run().log(node)).length();
         lab.restart(node);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> Files.readString(lab.run().log(node)).indexOf(text, known) >= 0);
     }
 
     private void startEtcd() {
         MEMBERS.parallelStream().forEach(lab::start);
         Health.await(lab);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> CLUSTER.etcd().get(Key.decider(LabClusterFile.CLUSTER)).isPresent());
     }
 }

@@ -51,7 +51,7 @@ class TlsIT {
 
     private static final Vertx VERTX = Vertx.vertx();
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension
     private static final AdoptedLab CLUSTER =
@@ -174,10 +174,10 @@ class TlsIT {
             lab.kill(old);
 
             // Then
-            Await.until("another primary", SOON, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
             lab.start("kafka1");
             Await.until(
-                    "the event of it", SOON, () -> heard.contains(CLUSTER.topology().primary()));
+                    "the event of it", TIMEOUT, () -> heard.contains(CLUSTER.topology().primary()));
         }
         lab.restart(old);
         Health.await(lab);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class TornRecordIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * Writes a series of WAL records that each span several pages, without committing. The total
@@ -43,13 +43,13 @@ class TornRecordIT {
         PostgresServer primary = CLUSTER.lab().node(old);
         primary.asSuperuser("SELECT pg_switch_wal()");
         Thread.ofVirtual().start(() -> write(primary));
-        Await.until("much to be written", SOON, () -> writes(primary));
+        Await.until("much to be written", TIMEOUT, () -> writes(primary));
 
         // When
         CLUSTER.lab().kill(old);
 
         // Then
-        Await.until("another primary", SOON, () -> !CLUSTER.topology().primary().equals(old));
+        Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
         CLUSTER.lab().restart(old);
         Health.await(CLUSTER.lab());
     }

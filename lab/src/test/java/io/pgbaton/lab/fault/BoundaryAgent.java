@@ -37,8 +37,8 @@ public final class BoundaryAgent {
     private BoundaryAgent() {}
 
     /** Creates the agent's jar in the given directory, and returns the JVM option that loads it. */
-    public static String option(Path folder, BoundaryTrigger trigger) {
-        Path jar = folder.resolve("boundary-agent.jar");
+    public static String option(Path directory, BoundaryTrigger trigger) {
+        Path jar = directory.resolve("boundary-agent.jar");
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -63,16 +63,16 @@ public final class BoundaryAgent {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return "-javaagent:" + jar + "=" + trigger.folder();
+        return "-javaagent:" + jar + "=" + trigger.directory();
     }
 
     /**
      * Installs the agent. Called by the JVM before the service's main method.
      *
-     * @param folder the directory of the {@link BoundaryTrigger}
+     * @param directory the directory of the {@link BoundaryTrigger}
      */
-    public static void premain(String folder, Instrumentation instrumentation) {
-        trigger = new BoundaryTrigger(Path.of(folder));
+    public static void premain(String directory, Instrumentation instrumentation) {
+        trigger = new BoundaryTrigger(Path.of(directory));
         Linker linker = Linker.nativeLinker();
         raise =
                 linker.downcallHandle(

@@ -13,9 +13,9 @@ import java.util.Optional;
  * recovery phase or major upgrade state. A coordinator claims the file by renaming it, so the fault
  * affects exactly one process, once.
  *
- * @param folder the directory of the file, shared by the test and the coordinators
+ * @param directory the directory of the file, shared by the test and the coordinators
  */
-public record BoundaryTrigger(Path folder) {
+public record BoundaryTrigger(Path directory) {
 
     /**
      * The coordinator that claimed the trigger.
@@ -37,7 +37,7 @@ public record BoundaryTrigger(Path folder) {
 
     /** Removes the trigger and the record of its victim. */
     public void disarm() {
-        try (var files = Files.newDirectoryStream(folder)) {
+        try (var files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 Files.deleteIfExists(file);
             }
@@ -48,7 +48,7 @@ public record BoundaryTrigger(Path folder) {
 
     /** Returns the coordinator that has claimed the trigger since it was armed, if any. */
     public Optional<Victim> victim() {
-        try (var files = Files.newDirectoryStream(folder, "hit,*")) {
+        try (var files = Files.newDirectoryStream(directory, "hit,*")) {
             for (Path file : files) {
                 String[] parts = file.getFileName().toString().split(",");
                 return Optional.of(new Victim(parts[1], Long.parseLong(parts[2])));
@@ -61,7 +61,7 @@ public record BoundaryTrigger(Path folder) {
 
     /** Claims the trigger atomically, and returns whether it was armed for this phase and fault. */
     boolean claim(Enum<?> phase, ProcessFault fault, Victim self) {
-        Path mine = folder.resolve("hit," + self.instance() + "," + self.token());
+        Path mine = directory.resolve("hit," + self.instance() + "," + self.token());
         try {
             Files.move(armed(phase, fault), mine, StandardCopyOption.ATOMIC_MOVE);
             return true;
@@ -73,6 +73,6 @@ public record BoundaryTrigger(Path folder) {
     }
 
     private Path armed(Enum<?> phase, ProcessFault fault) {
-        return folder.resolve(phase + "," + fault);
+        return directory.resolve(phase + "," + fault);
     }
 }

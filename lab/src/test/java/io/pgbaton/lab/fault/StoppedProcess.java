@@ -24,7 +24,7 @@ public record StoppedProcess(long pid) implements AutoCloseable {
      */
     public static final int SIGUSR2 = 12;
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * Sends SIGSTOP to a process, and waits until it is suspended.
@@ -34,7 +34,7 @@ public record StoppedProcess(long pid) implements AutoCloseable {
     public static StoppedProcess of(long pid) {
         Commands.run("kill", "-STOP", Long.toString(pid));
         StoppedProcess process = new StoppedProcess(pid);
-        await().atMost(SOON).until(() -> process.status("State").startsWith("T"));
+        await().atMost(TIMEOUT).until(() -> process.status("State").startsWith("T"));
         return process;
     }
 

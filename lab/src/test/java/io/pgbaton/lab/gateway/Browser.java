@@ -31,7 +31,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
 final class Browser implements AutoCloseable {
 
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ChromeDriver driver;
 
@@ -81,7 +81,7 @@ final class Browser implements AutoCloseable {
 
     /** Waits until an element that matches the selector contains the text. */
     void await(String selector, String text) {
-        new WebDriverWait(driver, PATIENCE)
+        new WebDriverWait(driver, TIMEOUT)
                 .ignoring(StaleElementReferenceException.class)
                 .withMessage(
                         () -> selector + " to say \"" + text + "\"; the page:\n" + text("body"))
@@ -97,7 +97,7 @@ final class Browser implements AutoCloseable {
 
     /** Waits until the element can be clicked, and clicks it. */
     void click(String selector) {
-        new WebDriverWait(driver, PATIENCE)
+        new WebDriverWait(driver, TIMEOUT)
                 .ignoring(StaleElementReferenceException.class)
                 .withMessage(() -> selector + " to be enabled; the page:\n" + text("body"))
                 .until(

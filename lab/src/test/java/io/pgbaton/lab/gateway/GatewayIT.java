@@ -45,16 +45,16 @@ class GatewayIT {
     private static final String CLUSTER = LabClusterFile.CLUSTER;
     private static final String GATEWAY = "gateway-1";
     private static final String URL = "http://127.0.0.81:8080/";
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
     void shouldReportTheSameAsTheStatusCommand() throws Exception {
-        await().atMost(SOON).untilAsserted(this::saysWhatStatusSays);
+        await().atMost(TIMEOUT).untilAsserted(this::saysWhatStatusSays);
         assertThat(get("api/v1/clusters/none").statusCode()).isEqualTo(404);
     }
 
@@ -84,16 +84,16 @@ class GatewayIT {
                         .filter(node -> !node.name().equals(LAB.topology().primary()))
                         .findFirst()
                         .orElseThrow();
-        String door = "api/v1/clusters/" + CLUSTER + "/standbys/" + standby.name();
-        await().atMost(SOON).until(() -> get(door).statusCode() == 200);
+        String endpoint = "api/v1/clusters/" + CLUSTER + "/standbys/" + standby.name();
+        await().atMost(TIMEOUT).until(() -> get(endpoint).statusCode() == 200);
 
         // When
         standby.asSuperuser("SELECT pg_wal_replay_pause()");
 
         // Then
-        await().atMost(SOON).until(() -> get(door).statusCode() == 503);
+        await().atMost(TIMEOUT).until(() -> get(endpoint).statusCode() == 503);
         standby.asSuperuser("SELECT pg_wal_replay_resume()");
-        await().atMost(SOON).until(() -> get(door).statusCode() == 200);
+        await().atMost(TIMEOUT).until(() -> get(endpoint).statusCode() == 200);
     }
 
     /**
@@ -112,19 +112,19 @@ class GatewayIT {
             })
     void shouldAnswerOptionsAsItAnswersGet(String path) {
         // When
-        String door = "api/v1/clusters/" + CLUSTER + "/" + path;
+        String endpoint = "api/v1/clusters/" + CLUSTER + "/" + path;
         HttpRequest options =
-                HttpRequest.newBuilder(URI.create(URL + door))
+                HttpRequest.newBuilder(URI.create(URL + endpoint))
                         .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
                         .build();
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(
                         () ->
                                 http.send(options, HttpResponse.BodyHandlers.discarding())
                                                 .statusCode()
-                                        == get(door).statusCode());
+                                        == get(endpoint).statusCode());
     }
 
     @Test
@@ -171,11 +171,11 @@ class GatewayIT {
                             "a test",
                             "gateway.md",
                             Instant.now()));
-            await().atMost(SOON).until(() -> inbox.refused().size() >= 2);
+            await().atMost(TIMEOUT).until(() -> inbox.refused().size() >= 2);
             inbox.works(true);
             String opened = "io.pgbaton.alert.opened drill";
-            await().atMost(SOON).until(() -> inbox.accepted("drill").equals(List.of(opened)));
-            await().atMost(SOON)
+            await().atMost(TIMEOUT).until(() -> inbox.accepted("drill").equals(List.of(opened)));
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     LabAdoption.cli(LAB.lab(), "receivers")
@@ -187,7 +187,7 @@ class GatewayIT {
             LAB.lab().start(GATEWAY);
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     inbox.accepted("drill")
@@ -210,7 +210,7 @@ class GatewayIT {
             // Given
             inbox.works(true);
             LabAdoption.cli(LAB.lab(), "apply", "-f", receiver(inbox.url()));
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> LabAdoption.cli(LAB.lab(), "receivers").contains("drill"));
 
             // When
@@ -218,11 +218,11 @@ class GatewayIT {
             LAB.lab().kill("etcd3");
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> inbox.accepted().contains("io.pgbaton.alert.opened etcd-away"));
             LAB.lab().start("etcd2");
             LAB.lab().start("etcd3");
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> inbox.accepted().contains("io.pgbaton.alert.resolved etcd-away"));
         } finally {
             LabAdoption.cli(LAB.lab(), "receivers", "remove", "drill");
@@ -273,7 +273,7 @@ class GatewayIT {
     }
 
     private String receiver(String url) throws IOException {
-        Path file = folder.resolve("drill.yaml");
+        Path file = directory.resolve("drill.yaml");
         Files.writeString(
                 file,
                 """
@@ -287,7 +287,7 @@ class GatewayIT {
     }
 
     private Path secret(String name, String text) throws IOException {
-        Path file = Files.writeString(folder.resolve(name), text);
+        Path file = Files.writeString(directory.resolve(name), text);
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
 }

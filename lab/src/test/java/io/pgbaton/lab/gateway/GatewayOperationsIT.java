@@ -28,7 +28,7 @@ class GatewayOperationsIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Key<Hold> HOLD = Key.hold(LabClusterFile.CLUSTER);
 
     @TempDir Path directory;
@@ -47,7 +47,7 @@ class GatewayOperationsIT {
         // Given
         GatewayUser ci = GatewayUser.create(lab, "ci", "operator", directory);
         String target = LAB.topology().rule().voters().first();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .until(
                         () ->
@@ -66,13 +66,13 @@ class GatewayOperationsIT {
         }
         assertThat(ci.cli("audit", "--limit", "1"))
                 .containsPattern("switchover +ci +token +succeeded +kernel update +to=" + target);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(
                         () ->
                                 ci.cli("events")
                                         .contains(
                                                 "switchover: succeeded, requested by ci (token)"));
-        await().atMost(SOON).until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
+        await().atMost(TIMEOUT).until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
     }
 
     @Test
@@ -83,7 +83,7 @@ class GatewayOperationsIT {
         user.cli("hold", "--reason", "before following");
         Process follower = user.start(output, "events", "--follow");
         try {
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     Files.readString(output)
@@ -93,7 +93,7 @@ class GatewayOperationsIT {
             user.cli("release");
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () ->
                                     Files.readString(output)
@@ -101,7 +101,7 @@ class GatewayOperationsIT {
             assertThat(Files.readString(output))
                     .containsOnlyOnce("hold: succeeded, requested by follower");
             LabAdoption.cli(lab, "tokens", "revoke", "follower");
-            await().atMost(SOON).until(() -> !follower.isAlive());
+            await().atMost(TIMEOUT).until(() -> !follower.isAlive());
             assertThat(follower.exitValue()).isEqualTo(1);
         } finally {
             follower.destroy();
@@ -126,7 +126,7 @@ class GatewayOperationsIT {
                     .isEqualTo(failure(() -> LabAdoption.cli(lab, refused)));
         }
         assertThat(user.cli("audit", "--json")).isEqualTo(LabAdoption.cli(lab, "audit", "--json"));
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(withoutNumbers(user.cli("status")))

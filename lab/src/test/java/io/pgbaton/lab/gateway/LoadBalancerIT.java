@@ -36,11 +36,11 @@ class LoadBalancerIT {
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 
     private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int WRITES = 5000;
     private static final int READS = 5001;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void shouldFollowReplayLagAndAFailover() throws IOException, InterruptedException {
@@ -64,7 +64,7 @@ class LoadBalancerIT {
             Health.await(lab);
 
             lab.kill(before.primary());
-            await().atMost(SOON).until(() -> !LAB.topology().primary().equals(before.primary()));
+            await().atMost(TIMEOUT).until(() -> !LAB.topology().primary().equals(before.primary()));
             awaitRoutes(WRITES, Set.of(LAB.topology().primary()));
 
             lab.restart(before.primary());
@@ -86,20 +86,20 @@ class LoadBalancerIT {
             configuration = configuration.replace(node.name() + ".example.com", node.address());
         }
         assertThat(configuration).doesNotContain("example.com");
-        Path file = Files.writeString(folder.resolve("haproxy.cfg"), configuration);
+        Path file = Files.writeString(directory.resolve("haproxy.cfg"), configuration);
         ProcessBuilder builder =
                 new ProcessBuilder(HAPROXY.toString(), "-db", "-f", file.toString())
                         .redirectErrorStream(true)
                         .redirectOutput(lab.run().logs().resolve("haproxy.log").toFile());
         builder.environment()
-                .put("PGBATON_TOKEN", GatewayUser.create(lab, "haproxy", "viewer", folder).token());
+                .put("PGBATON_TOKEN", GatewayUser.create(lab, "haproxy", "viewer", directory).token());
         return builder.start();
     }
 
     /** Waits until one round of connections to a port reaches exactly the given nodes. */
     private static void awaitRoutes(int port, Set<String> nodes) {
         List<String> expected = nodes.stream().map(node -> LAB.lab().node(node).address()).toList();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(300))
                 .ignoreExceptionsInstanceOf(SQLException.class)
                 .untilAsserted(

@@ -46,12 +46,12 @@ class MonitoringIT {
 
     @RegisterExtension static final SharedLab LAB = new SharedLab();
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Path FILES = Path.of("..", "monitoring").toAbsolutePath().normalize();
     private static final String PROMETHEUS = "127.0.0.101:9090";
     private static final String ALERTMANAGER = "127.0.0.102:9093";
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void shouldPassThePromtoolTestsOfTheAlertRules() throws Exception {
@@ -75,7 +75,7 @@ class MonitoringIT {
 
             // Then
             for (String query : queries()) {
-                await().atMost(SOON)
+                await().atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(IOException.class)
                         .untilAsserted(() -> assertThat(results(query)).as(query).isNotEmpty());
             }
@@ -101,7 +101,7 @@ class MonitoringIT {
                 rules.replaceAll("(?m)^ +for: .*\n", "")
                         .replace("> 300", "> 3")
                         .replace("> 8 * 86400", "> 0");
-        Process prometheus = prometheus(Files.writeString(folder.resolve("rules.yml"), hasty));
+        Process prometheus = prometheus(Files.writeString(directory.resolve("rules.yml"), hasty));
         Lab lab = LAB.lab();
         String primary = LAB.topology().primary();
         List<PostgresServer> standbys =
@@ -123,7 +123,7 @@ class MonitoringIT {
                             .filter(node -> !node.equals(next))
                             .toList();
             // Wait for the rejoin first; otherwise it would restart the node that is killed next.
-            await().atMost(SOON).until(() -> LAB.topology().rule().voters().containsAll(others));
+            await().atMost(TIMEOUT).until(() -> LAB.topology().rule().voters().containsAll(others));
             others.forEach(lab::kill);
             awaitFiring("PgbatonFailoverNotPossible");
             awaitFiring("PgbatonNotWritable");
@@ -156,7 +156,7 @@ class MonitoringIT {
                             Change.create(
                                     BackupKeys.succeeded(LabClusterFile.CLUSTER, RunKind.BACKUP),
                                     run.done(Instant.now(), "b", null)));
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .ignoreExceptionsInstanceOf(StoreUnavailable.class)
                     .until(
                             () ->
@@ -168,7 +168,7 @@ class MonitoringIT {
     private static void awaitFiring(String alert) {
         String firing = "ALERTS{alertname=\"" + alert + "\",alertstate=\"firing\"}";
         await(alert)
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> !results(firing).isEmpty());
     }
@@ -177,7 +177,7 @@ class MonitoringIT {
         return program(
                         "prometheus",
                         "--config.file=" + configuration(rules),
-                        "--storage.tsdb.path=" + folder.resolve("data"),
+                        "--storage.tsdb.path=" + directory.resolve("data"),
                         "--web.listen-address=" + PROMETHEUS)
                 .start();
     }
@@ -185,25 +185,25 @@ class MonitoringIT {
     @Test
     void shouldReachAlertmanager() throws Exception {
         // Given
-        Path settings = folder.resolve("alertmanager.yml");
+        Path settings = directory.resolve("alertmanager.yml");
         Files.writeString(settings, "route: { receiver: none }\nreceivers: [{ name: none }]\n");
         Process alertmanager =
                 program(
                                 "prometheus-alertmanager",
                                 "--config.file=" + settings,
-                                "--storage.path=" + folder.resolve("alerts"),
+                                "--storage.path=" + directory.resolve("alerts"),
                                 "--cluster.listen-address=",
                                 "--web.listen-address=" + ALERTMANAGER)
                         .start();
         try {
-            await().atMost(SOON).ignoreExceptions().until(() -> alerts().isArray());
+            await().atMost(TIMEOUT).ignoreExceptions().until(() -> alerts().isArray());
 
             // When
             LabAdoption.cli(LAB.lab(), "apply", "-f", receiver());
-            String told = LabAdoption.cli(LAB.lab(), "receivers", "test", "am");
+            String reported = LabAdoption.cli(LAB.lab(), "receivers", "test", "am");
 
             // Then
-            assertThat(told).contains("accepted the test alert");
+            assertThat(reported).contains("accepted the test alert");
             assertThat(alerts().findValuesAsText("alertname")).contains("test");
         } finally {
             alertmanager.destroy();
@@ -217,10 +217,10 @@ class MonitoringIT {
     }
 
     private String receiver() throws IOException {
-        Path url = Files.writeString(folder.resolve("url"), "http://" + ALERTMANAGER + "/");
+        Path url = Files.writeString(directory.resolve("url"), "http://" + ALERTMANAGER + "/");
         Files.setPosixFilePermissions(url, PosixFilePermissions.fromString("rw-------"));
         return Files.writeString(
-                        folder.resolve("am.yaml"),
+                        directory.resolve("am.yaml"),
                         """
                         apiVersion: pgbaton.io/v1
                         kind: Receiver
@@ -233,7 +233,7 @@ class MonitoringIT {
 
     private Path configuration(Path rules) throws IOException {
         return Files.writeString(
-                folder.resolve("prometheus.yml"),
+                directory.resolve("prometheus.yml"),
                 """
                 global: { scrape_interval: 2s, evaluation_interval: 2s }
                 rule_files: [%s]
@@ -279,6 +279,6 @@ class MonitoringIT {
                 Files.exists(Path.of("/usr/bin", command[0])),
                 command[0] + " is not installed; ./pgbaton test standard installs it");
         return new ProcessBuilder(command)
-                .redirectError(folder.resolve(command[0] + ".log").toFile());
+                .redirectError(directory.resolve(command[0] + ".log").toFile());
     }
 }

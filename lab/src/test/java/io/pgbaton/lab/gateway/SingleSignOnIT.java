@@ -38,7 +38,7 @@ import org.openqa.selenium.Cookie;
 @EnabledIf(value = "hasKeycloak", disabledReason = "Keycloak is downloaded only with -Pkeycloak")
 class SingleSignOnIT {
 
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final String SECOND_GATEWAY = "http://127.0.0.82:8080/";
 
     @RegisterExtension
@@ -137,7 +137,7 @@ class SingleSignOnIT {
                 // A bearer token expires, and a session is renewed
                 browser.open(Console.URL);
                 String later = "Bearer " + keycloak.accessToken("pgbaton", "ann");
-                await().atMost(SOON)
+                await().atMost(TIMEOUT)
                         .pollInterval(Duration.ofSeconds(1))
                         .until(
                                 () ->
@@ -186,7 +186,7 @@ class SingleSignOnIT {
 
             LabAdoption.reapply(lab, yaml -> yaml.replace("mode: automatic", "mode: manual"));
             lab.kill(primary);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .ignoreException(LabFailure.class)
                     .until(
                             () ->

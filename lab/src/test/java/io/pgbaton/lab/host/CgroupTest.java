@@ -11,13 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CgroupTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldReportTheSumOfUserAndSystemCpuTime() throws IOException {
         // Given
         Files.writeString(
-                folder.resolve("cpu.stat"),
+                directory.resolve("cpu.stat"),
                 """
                 usage_usec 619320
                 user_usec 396908
@@ -26,7 +26,7 @@ class CgroupTest {
                 """);
 
         // When
-        Duration time = new Cgroup(folder).processorTime();
+        Duration time = new Cgroup(directory).processorTime();
 
         // Then
         assertThat(time).isEqualTo(Duration.ofNanos(619_320_000));
@@ -35,7 +35,7 @@ class CgroupTest {
     @Test
     void shouldReportZeroUsageIfTheCgroupDoesNotExist() {
         // When
-        Duration time = new Cgroup(folder.resolve("none")).processorTime();
+        Duration time = new Cgroup(directory.resolve("none")).processorTime();
 
         // Then
         assertThat(time).isZero();

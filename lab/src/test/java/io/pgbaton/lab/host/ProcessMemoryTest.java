@@ -11,14 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProcessMemoryTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldReadTheLineWithExactlyTheGivenFieldName() throws IOException {
         // Given
         Path rollup =
                 Files.writeString(
-                        folder.resolve("smaps_rollup"),
+                        directory.resolve("smaps_rollup"),
                         """
                         55d0e75c3000-7ffe68e20000 ---p 00000000 00:00 0                [rollup]
                         Rss:                1624 kB

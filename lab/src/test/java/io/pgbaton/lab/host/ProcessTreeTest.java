@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ProcessTreeTest {
 
     private final List<ProcessHandle> started = new ArrayList<>();
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @AfterEach
     void endProcesses() {
@@ -25,7 +25,7 @@ class ProcessTreeTest {
     @Test
     void shouldKillTheDescendantsOfOneHostOnly() throws IOException {
         // Given
-        ProcessTree run = new ProcessTree(folder);
+        ProcessTree run = new ProcessTree(directory);
         ProcessTree host = startServer(run.child("host"));
         ProcessTree other = startServer(run.child("other"));
         List<Long> pids = host.pids();
@@ -48,7 +48,7 @@ class ProcessTreeTest {
     @Test
     void shouldFreezeAndThaw() throws IOException {
         // Given
-        ProcessTree host = startServer(new ProcessTree(folder));
+        ProcessTree host = startServer(new ProcessTree(directory));
 
         // When
         host.freeze();
@@ -63,8 +63,8 @@ class ProcessTreeTest {
     @Test
     void shouldNotKillAProcessThatHasReusedAListedId() throws IOException {
         // Given
-        ProcessTree stranger = startServer(new ProcessTree(folder.resolve("stranger")));
-        ProcessTree host = new ProcessTree(folder.resolve("host")).create();
+        ProcessTree stranger = startServer(new ProcessTree(directory.resolve("stranger")));
+        ProcessTree host = new ProcessTree(directory.resolve("host")).create();
         Files.writeString(host.members(), stranger.pids().getFirst() + " 1\n");
 
         // When

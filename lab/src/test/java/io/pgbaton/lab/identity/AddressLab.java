@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Helper methods for the tests that change node addresses in a lab's cluster. */
 record AddressLab(AdoptedLab cluster) {
 
-    static final Duration SOON = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
     static final String UNIDENTIFIED = "unidentified-server";
 
     /** Returns the cluster file with one node at another host. */
@@ -65,12 +65,12 @@ record AddressLab(AdoptedLab cluster) {
     }
 
     String awaitAlert(String alert, String node) {
-        Await.until("the alert " + alert, SOON, () -> alert(alert, node).isPresent());
+        Await.until("the alert " + alert, TIMEOUT, () -> alert(alert, node).isPresent());
         return alert(alert, node).orElseThrow().text();
     }
 
     void awaitResolved(String alert, String node) {
-        Await.until("the end of " + alert, SOON, () -> alert(alert, node).isEmpty());
+        Await.until("the end of " + alert, TIMEOUT, () -> alert(alert, node).isEmpty());
     }
 
     private Optional<FiringAlert> alert(String alert, String node) {
@@ -81,7 +81,7 @@ record AddressLab(AdoptedLab cluster) {
     NodeIdentity awaitIdentified(String node, String host, String socket) {
         Await.until(
                 node + " to be identified at " + host,
-                SOON,
+                TIMEOUT,
                 () ->
                         identity(node)
                                 .filter(known -> known.host().equals(host))

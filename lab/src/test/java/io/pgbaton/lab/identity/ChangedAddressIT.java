@@ -72,13 +72,13 @@ class ChangedAddressIT {
             addresses.awaitIdentified(primary, name, address);
             Await.until(
                     "the pool to use the name",
-                    AddressLab.SOON,
+                    AddressLab.TIMEOUT,
                     () ->
                             Commands.run("cat", lab.pgbouncer().fragment().toString())
                                     .contains(name));
             Await.until(
                     "the standbys to use the name",
-                    AddressLab.SOON,
+                    AddressLab.TIMEOUT,
                     () ->
                             CLUSTER.topology().voters().stream()
                                     .allMatch(voter -> name.equals(upstreamHost(voter))));
@@ -96,7 +96,7 @@ class ChangedAddressIT {
             String alert = addresses.awaitAlert(AddressLab.UNIDENTIFIED, primary);
             Await.until(
                     "PgBouncer to refuse the copy",
-                    AddressLab.SOON,
+                    AddressLab.TIMEOUT,
                     () ->
                             Commands.run("cat", lab.logs("pgbouncer1").getFirst().toString())
                                     .lines()
@@ -117,7 +117,7 @@ class ChangedAddressIT {
             addresses.awaitAllIdentified();
             Await.until(
                     "the standbys to use the address",
-                    AddressLab.SOON,
+                    AddressLab.TIMEOUT,
                     () ->
                             CLUSTER.topology().voters().stream()
                                     .allMatch(voter -> address.equals(upstreamHost(voter))));
@@ -140,7 +140,7 @@ class ChangedAddressIT {
             LabAdoption.cli(lab, "release");
             Await.until(
                     "a failover",
-                    AddressLab.SOON,
+                    AddressLab.TIMEOUT,
                     () -> !CLUSTER.topology().primary().equals(before.primary()));
             CLUSTER.awaitWrites(load);
             load.stop();
@@ -187,7 +187,7 @@ class ChangedAddressIT {
         // When: the standby is started at the new address by node prepare
         listenAt(standby, MOVED);
         lab.restart(standby);
-        Await.until("the moved standby", AddressLab.SOON, () -> acceptsConnections(MOVED));
+        Await.until("the moved standby", AddressLab.TIMEOUT, () -> acceptsConnections(MOVED));
         String moved = addresses.apply(addresses.fileWith(standby, MOVED));
 
         // Then

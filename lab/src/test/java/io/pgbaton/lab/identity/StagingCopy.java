@@ -19,13 +19,13 @@ public final class StagingCopy implements AutoCloseable {
     public static final String ADDRESS = "127.0.0.19";
 
     private final Lab lab;
-    private final Path folder;
+    private final Path directory;
 
     /** Takes the base backup. */
     public StagingCopy(Lab lab, String of) {
         this.lab = lab;
-        this.folder = lab.run().of("staging");
-        Commands.run("install", "-d", "-o", "postgres", "-g", "postgres", folder.toString());
+        this.directory = lab.run().of("staging");
+        Commands.run("install", "-d", "-o", "postgres", "-g", "postgres", directory.toString());
         run(
                 "pg_basebackup",
                 "--pgdata=" + data(),
@@ -71,7 +71,7 @@ public final class StagingCopy implements AutoCloseable {
                         "psql",
                         "--no-psqlrc",
                         "-Atq",
-                        "--host=" + folder,
+                        "--host=" + directory,
                         "--dbname=orders",
                         "--command=" + statements)
                 .strip();
@@ -83,9 +83,9 @@ public final class StagingCopy implements AutoCloseable {
                 "--pgdata=" + data(),
                 "start",
                 "--wait",
-                "--log=" + folder.resolve("log"),
+                "--log=" + directory.resolve("log"),
                 "--options=-c listen_addresses=%s -c unix_socket_directories=%s -c fsync=off %s"
-                        .formatted(address, folder, options));
+                        .formatted(address, directory, options));
         return this;
     }
 
@@ -98,21 +98,21 @@ public final class StagingCopy implements AutoCloseable {
                         "psql",
                         "--no-psqlrc",
                         "-At",
-                        "--host=" + folder,
+                        "--host=" + directory,
                         "--dbname=orders",
                         "--command=select count(*) from pgbaton_load")
                 + run(
                         "psql",
                         "--no-psqlrc",
                         "-At",
-                        "--host=" + folder,
+                        "--host=" + directory,
                         "--dbname=postgres",
                         "--command=select max(at) from pgbaton.heartbeat")
                 + Commands.run("cat", data() + "/postgresql.auto.conf");
     }
 
     private String data() {
-        return folder.resolve("data").toString();
+        return directory.resolve("data").toString();
     }
 
     private String run(String program, String... arguments) {
@@ -132,6 +132,6 @@ public final class StagingCopy implements AutoCloseable {
         if (Files.exists(Path.of(data(), "postmaster.pid"))) {
             run("pg_ctl", "--pgdata=" + data(), "stop", "--mode=immediate");
         }
-        Commands.run("rm", "-rf", folder.toString());
+        Commands.run("rm", "-rf", directory.toString());
     }
 }

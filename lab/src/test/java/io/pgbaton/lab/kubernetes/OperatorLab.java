@@ -173,7 +173,7 @@ final class OperatorLab implements AutoCloseable {
         etcdctl("put", Key.topology(cluster.id()).path(), Json.write(topology));
     }
 
-    String etcdctl(String... words) {
+    String etcdctl(String... command) {
         return Commands.run(
                 Stream.concat(
                                 Stream.of(
@@ -182,7 +182,7 @@ final class OperatorLab implements AutoCloseable {
                                         "--cacert=" + ApiServer.DIRECTORY.resolve("ca.crt"),
                                         "--cert=" + ApiServer.DIRECTORY.resolve("tls.crt"),
                                         "--key=" + ApiServer.DIRECTORY.resolve("tls.key")),
-                                Stream.of(words))
+                                Stream.of(command))
                         .toArray(String[]::new));
     }
 

@@ -187,7 +187,7 @@ abstract class OperatorUpgradeTest {
                 () -> SHOP.endpoints("orders-primary").equals(List.of(ORDERS.primary())));
     }
 
-    private static String pgbaton(String... words) {
+    private static String pgbaton(String... command) {
         return ChartRelease.SYSTEM.run(
                 Stream.concat(
                                 Stream.of(
@@ -197,7 +197,7 @@ abstract class OperatorUpgradeTest {
                                         "pgbaton",
                                         "--cluster",
                                         ORDERS.id()),
-                                Stream.of(words))
+                                Stream.of(command))
                         .toArray(String[]::new));
     }
 }

@@ -42,7 +42,7 @@ record ResourceCluster(Kubectl kubectl, String name) {
                         iterative(
                                 last -> Duration.ofMillis(Math.min(3000, last.toMillis() * 3 / 2)),
                                 Duration.ofMillis(200)))
-                .atMost(Kubectl.PATIENCE)
+                .atMost(Kubectl.WAIT_TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .until(condition);
     }

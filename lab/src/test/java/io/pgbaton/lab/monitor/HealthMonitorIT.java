@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
  */
 class HealthMonitorIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final InetSocketAddress MONITOR = new InetSocketAddress("127.0.0.51", 8081);
     private static final List<NodeObserved> SEEN = new CopyOnWriteArrayList<>();
 
@@ -80,7 +80,7 @@ class HealthMonitorIT {
 
     @Test
     void shouldReportEachNodesRole() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             JsonNode primary = node("pg1").path("state");
@@ -99,7 +99,7 @@ class HealthMonitorIT {
 
     @Test
     void shouldReadItsHeartbeatOnAStandby() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             JsonNode standby = node("pg3").path("state");
@@ -110,7 +110,7 @@ class HealthMonitorIT {
 
     @Test
     void shouldObserveThePool() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             JsonNode pool = observations().path("pools").path(0);
@@ -125,12 +125,12 @@ class HealthMonitorIT {
     void shouldLetPgBouncerShutDownCleanly() {
         // Given
         String pgbouncer = lab.pgbouncer().name();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> observations().path("pools").path(0).path("reachable").asBoolean());
         // When
         lab.signal(pgbouncer, "TERM");
         // Then
-        await().atMost(SOON).until(() -> lab.pid(pgbouncer).isEmpty());
+        await().atMost(TIMEOUT).until(() -> lab.pid(pgbouncer).isEmpty());
     }
 
     @Test
@@ -140,7 +140,7 @@ class HealthMonitorIT {
         // When
         lab.kill("pg1");
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             assertThat(SEEN).anyMatch(HealthMonitorIT::refusedTwice);
@@ -152,13 +152,13 @@ class HealthMonitorIT {
     @Test
     void shouldObserveEtcd() {
         // Given
-        await().atMost(SOON).until(() -> etcd().path("quorum").asBoolean());
+        await().atMost(TIMEOUT).until(() -> etcd().path("quorum").asBoolean());
         assertThat(etcd().path("reachable")).hasSize(1);
         // When
         lab.freeze("etcd1");
         // Then
-        await().atMost(SOON).until(() -> !etcd().path("quorum").asBoolean());
-        await().atMost(SOON).until(() -> etcd().path("unreachable").size() == 1);
+        await().atMost(TIMEOUT).until(() -> !etcd().path("quorum").asBoolean());
+        await().atMost(TIMEOUT).until(() -> etcd().path("unreachable").size() == 1);
     }
 
     @Test
@@ -168,7 +168,7 @@ class HealthMonitorIT {
         // When
         lab.freeze("pg1");
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(of("pg1", ProbeOutcome.SILENT))
@@ -211,7 +211,7 @@ class HealthMonitorIT {
                                     Key.topology(LabClusterFile.CLUSTER),
                                     new Topology(Epoch.FIRST, "pg1", rule, null, 1, now, "test")));
             // The first transaction is slow, and one that timed out may still have been committed.
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .ignoreException(StoreUnavailable.class)
                     .until(
                             () ->
@@ -222,7 +222,7 @@ class HealthMonitorIT {
     }
 
     private static void awaitAllAnswer() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(observations().path("nodes"))

@@ -31,7 +31,7 @@ import org.postgresql.copy.CopyOut;
  */
 class ClientTimeoutsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ROWS = 40_000;
 
     /** A result that is larger than all socket buffers on its way. */
@@ -93,7 +93,7 @@ class ClientTimeoutsIT {
             lab.cut(old.name());
 
             // Then: the keepalives alone would need 90 s
-            await().atMost(SOON).until(running::isDone);
+            await().atMost(TIMEOUT).until(running::isDone);
             assertThat(running.exceptionNow()).isInstanceOf(SQLException.class);
         } finally {
             lab.heal(old.name());
@@ -174,7 +174,7 @@ class ClientTimeoutsIT {
     }
 
     private static void awaitValue(PostgresServer node, String sql, String value) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(
                         () -> assertThat(ControlQuery.value(node, sql)).as(sql).isEqualTo(value));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class ClusterRemovalIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension
     static final AdoptedLab LAB =
@@ -50,7 +50,7 @@ class ClusterRemovalIT {
         LabAdoption.cli(lab, "switchover");
         Health.await(lab);
         String primary = LAB.topology().primary();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .until(() -> remove("--dry-run").contains("would be removed"));
 
@@ -107,15 +107,15 @@ class ClusterRemovalIT {
             lab.kill(primary);
 
             // Then
-            await().atMost(SOON).until(() -> !LAB.topology().primary().equals(primary));
+            await().atMost(TIMEOUT).until(() -> !LAB.topology().primary().equals(primary));
             LAB.assertWritesGoOn(load, LAB.topology().primary());
         }
     }
 
     private String remove(String... options) {
-        List<String> words = new ArrayList<>(List.of("cluster", "remove", "--reason=test"));
-        words.addAll(List.of(options));
-        return LabAdoption.cli(lab, words.toArray(String[]::new));
+        List<String> command = new ArrayList<>(List.of("cluster", "remove", "--reason=test"));
+        command.addAll(List.of(options));
+        return LabAdoption.cli(lab, command.toArray(String[]::new));
     }
 
     /** Restarts a node through {@code node prepare}, and waits until both standbys stream. */
@@ -139,7 +139,7 @@ class ClusterRemovalIT {
     }
 
     private void awaitTrue(String node, String sql) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(() -> assertThat(query(node, sql)).as(sql).isEqualTo("t"));
     }

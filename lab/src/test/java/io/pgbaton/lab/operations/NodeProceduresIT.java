@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class NodeProceduresIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final String PARAMETERS = "  parameters: { work_mem: 9MB }\n";
 
@@ -79,7 +79,7 @@ class NodeProceduresIT {
             lab.kill(primary);
 
             // Then
-            await().atMost(SOON).until(() -> !CLUSTER.topology().primary().equals(primary));
+            await().atMost(TIMEOUT).until(() -> !CLUSTER.topology().primary().equals(primary));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         }
     }
@@ -90,7 +90,7 @@ class NodeProceduresIT {
     }
 
     private static void awaitVoter(String node, boolean voter) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(
                         () -> {
                             Topology topology = CLUSTER.topology();
@@ -100,7 +100,7 @@ class NodeProceduresIT {
     }
 
     private void awaitValue(String node, String sql, String value) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(() -> assertThat(query(node, sql)).as(sql).isEqualTo(value));
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class OrderedFailoverIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -78,13 +78,13 @@ class OrderedFailoverIT {
                         hold -> assertThat(hold.kind()).isEqualTo(Hold.Kind.FLEET_BUDGET));
 
         // When
-        String told = order();
+        String reported = order();
 
         // Then
-        assertThat(told).contains("possible data loss: no acknowledged commits", "done: failover");
+        assertThat(reported).contains("possible data loss: no acknowledged commits", "done: failover");
         assertThat(ADOPTED.writable()).containsExactly(ADOPTED.topology().primary());
         assertThat(recorded(ADOPTED.topology())).contains("forced by ann: the room burns");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(etcd.get(Key.hold(LabClusterFile.CLUSTER))).isEmpty());
         lab.reclone(before.primary(), ADOPTED.topology().primary());
@@ -100,7 +100,7 @@ class OrderedFailoverIT {
         // When
         lab.kill(missing);
         lab.kill(before.primary());
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreExceptions()
                 .untilAsserted(
                         () ->
@@ -113,18 +113,18 @@ class OrderedFailoverIT {
         assertThat(ADOPTED.writable()).isEmpty();
 
         // When
-        CompletableFuture<String> told =
+        CompletableFuture<String> reported =
                 CompletableFuture.supplyAsync(() -> order(), Thread::startVirtualThread);
         Await.until(
                 () -> "the promotion; the status is:\n" + LabAdoption.status(lab),
-                SOON,
+                TIMEOUT,
                 Duration.ofMillis(100),
-                () -> told.isDone() || isSealing());
-        assertThat(told).as("the command, which must wait for a standby").isNotDone();
+                () -> reported.isDone() || isSealing());
+        assertThat(reported).as("the command, which must wait for a standby").isNotDone();
         lab.start(missing);
 
         // Then
-        assertThat(told.join()).contains("MISSING voter", "maximum: unknown", "done: failover");
+        assertThat(reported.join()).contains("MISSING voter", "maximum: unknown", "done: failover");
         assertThat(ADOPTED.topology().primary()).isEqualTo(survivor);
         assertThat(ADOPTED.writable()).containsExactly(survivor);
         assertThat(recorded(ADOPTED.topology()))
@@ -150,7 +150,7 @@ class OrderedFailoverIT {
     }
 
     private static String order(String... more) {
-        List<String> words =
+        List<String> command =
                 new ArrayList<>(
                         List.of(
                                 "failover",
@@ -161,8 +161,8 @@ class OrderedFailoverIT {
                                 "the room burns",
                                 "--confirm",
                                 LabClusterFile.CLUSTER));
-        words.addAll(List.of(more));
-        return LabAdoption.cli(lab, words.toArray(String[]::new));
+        command.addAll(List.of(more));
+        return LabAdoption.cli(lab, command.toArray(String[]::new));
     }
 
     private static boolean isSealing() {
@@ -172,7 +172,7 @@ class OrderedFailoverIT {
     }
 
     private static void awaitRefusal(String veto) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(

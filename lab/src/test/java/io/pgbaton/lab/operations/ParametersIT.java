@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests {@code spec.parameters} on real servers. */
 class ParametersIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab CLUSTER = new SharedLab();
 
@@ -41,7 +41,7 @@ class ParametersIT {
         LabAdoption.reapply(lab, yaml -> yaml);
         Health.await(lab);
         cli("restart");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> CLUSTER.etcd().get(Key.parameters(LabClusterFile.CLUSTER)).isEmpty());
     }
 
@@ -136,7 +136,7 @@ class ParametersIT {
         assertThat(startTimes()).filteredOn(time -> !started.contains(time)).hasSize(1);
         assertThat(CLUSTER.topology().primary()).isEqualTo(primary);
         awaitEverywhere("shared_buffers", "64MB");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(status())
@@ -154,7 +154,7 @@ class ParametersIT {
         Commands.run(lab.restartScript().path().toString(), early);
         Health.await(lab);
         awaitEverywhere("max_connections", "100");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .untilAsserted(
                         () ->
@@ -234,7 +234,7 @@ class ParametersIT {
         // Given
         List<String> started = startTimes();
         declare("max_files_per_process: 900");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(status().split(", restart pending", -1)).hasSize(4));
 
@@ -242,9 +242,9 @@ class ParametersIT {
         declare("");
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> CLUSTER.etcd().get(Key.parameters(LabClusterFile.CLUSTER)).isEmpty());
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(status()).doesNotContain("restart pending"));
         assertThat(startTimes()).isEqualTo(started);
     }
@@ -266,7 +266,7 @@ class ParametersIT {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(status()).contains(text));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(status()).contains(text));
     }
 
     private static String failure(ThrowingCallable command) {
@@ -274,7 +274,7 @@ class ParametersIT {
     }
 
     private void awaitEverywhere(String name, String value) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(
                         () ->

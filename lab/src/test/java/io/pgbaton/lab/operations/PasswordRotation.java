@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * taken from that page. An instance is used for one rotation.
  */
 final class PasswordRotation {
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final List<Role> ROLES = List.of(Role.CONTROL, Role.MONITOR, Role.REPLICATION);
     private static final List<String> SQL =
             Pattern.compile("(?s)```sql\n(.*?)```")
@@ -138,7 +138,7 @@ final class PasswordRotation {
     }
 
     private void switchBack() {
-        await().atMost(SOON).until(this::applyUnlessPgpoolRejects);
+        await().atMost(TIMEOUT).until(this::applyUnlessPgpoolRejects);
         awaitNoSession("usename like '%\\_tmp'");
     }
 
@@ -175,7 +175,7 @@ final class PasswordRotation {
                 begin if unwanted is not null then raise 'still connected: %%', unwanted; end if; end $$
                 """
                         .formatted(SQL.get(1).replace(";", ""), condition);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(errorOf(() -> primary().asSuperuser(check))).isEmpty());
     }
@@ -219,7 +219,7 @@ final class PasswordRotation {
     }
 
     private String scram(Role role) {
-        return ScramSecret.of(newPassword(role), suffix, ScramSecret.USUAL).text();
+        return ScramSecret.of(newPassword(role), suffix, ScramSecret.DEFAULT_ITERATIONS).text();
     }
 
     private static String temporary(Role role) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 @Tag("reads-manual")
 class PasswordRotationIT {
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension
     static final AdoptedLab CLUSTER = new AdoptedLab(builder -> builder.with(Extra.PGPOOL));
@@ -94,7 +94,7 @@ class PasswordRotationIT {
                 lab.kill(killed);
 
                 // Then
-                await().atMost(SOON).until(() -> !CLUSTER.topology().primary().equals(killed));
+                await().atMost(TIMEOUT).until(() -> !CLUSTER.topology().primary().equals(killed));
                 CLUSTER.awaitWrites(load);
                 lab.restart(killed);
                 awaitTwoVoters();
@@ -139,7 +139,7 @@ class PasswordRotationIT {
 
     /** Does not log in to the nodes: during step 4 the lab's password files are outdated. */
     private void awaitTwoVoters() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(
                         CLUSTER::topology,
                         now -> now.pending() == null && now.rule().voters().size() == 2);
@@ -147,7 +147,7 @@ class PasswordRotationIT {
     }
 
     private void awaitHealthyStatus() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(errorOf(() -> LabAdoption.cli(lab, "status"))).isEmpty());
     }

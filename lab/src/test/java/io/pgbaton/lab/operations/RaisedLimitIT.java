@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class RaisedLimitIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final AdoptedLab CLUSTER = new AdoptedLab(LabBuilder::alertsSoon);
 
@@ -41,7 +41,7 @@ class RaisedLimitIT {
         restartPrimaryWith("max_locks_per_transaction = 80");
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(IllegalStateException.class)
                 .untilAsserted(
                         () ->
@@ -64,7 +64,7 @@ class RaisedLimitIT {
         SortedSet<String> standbys = CLUSTER.topology().voters();
         LabAdoption.reapply(lab, yaml -> yaml.replace(lab.restartScript().section(), ""));
         restartPrimaryWith("max_connections = 120");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(LabAdoption.cli(lab, "status"))
@@ -81,7 +81,7 @@ class RaisedLimitIT {
             lab.kill(old);
 
             // Then
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () ->
                                     assertThat(
@@ -111,7 +111,7 @@ class RaisedLimitIT {
             LabAdoption.reapply(lab, yaml -> yaml);
 
             // Then
-            await().atMost(SOON).until(() -> !CLUSTER.topology().primary().equals(old));
+            await().atMost(TIMEOUT).until(() -> !CLUSTER.topology().primary().equals(old));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         }
         lab.restart(old);
@@ -123,7 +123,7 @@ class RaisedLimitIT {
         lab.node(primary).asSuperuser("alter system set " + setting);
         LabAdoption.cli(lab, "hold", "--reason", "maintenance");
         Commands.run(lab.restartScript().path().toString(), primary);
-        await().atMost(SOON).until(() -> CLUSTER.writable().contains(primary));
+        await().atMost(TIMEOUT).until(() -> CLUSTER.writable().contains(primary));
         Health.await(lab);
         LabAdoption.cli(lab, "release");
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class RollingRestartIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -54,21 +54,21 @@ class RollingRestartIT {
                                 node.asSuperuser(
                                         "alter system set max_files_per_process = 900;\n"
                                                 + "select pg_reload_conf();\n"));
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))
                                         .contains("pg1", "pg2", "pg3", "in this order"));
 
         // When
-        String told;
+        String reported;
         try (LoadClient load = ADOPTED.load()) {
-            told = LabAdoption.cli(lab, "restart");
+            reported = LabAdoption.cli(lab, "restart");
             ADOPTED.assertWritesGoOn(load, ADOPTED.topology().primary());
         }
 
         // Then
-        assertThat(told).contains("every node is back in sync");
+        assertThat(reported).contains("every node is back in sync");
         assertThat(ADOPTED.topology().primary()).isNotEqualTo(before.primary());
         for (PostgresServer node : lab.nodes()) {
             assertThat(show(node, "max_files_per_process")).as(node.name()).isEqualTo("900");
@@ -126,7 +126,7 @@ class RollingRestartIT {
         String primary = ADOPTED.topology().primary();
         String original = show(lab.node(primary), "max_locks_per_transaction");
         setLocks("set max_locks_per_transaction = 32");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(LabFailure.class)
                 .untilAsserted(
                         () ->
@@ -144,7 +144,7 @@ class RollingRestartIT {
 
         // When: the limit is raised again
         setLocks("reset max_locks_per_transaction");
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(LabAdoption.cli(lab, "restart", "--dry-run"))

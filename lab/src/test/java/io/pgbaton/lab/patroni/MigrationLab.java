@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 final class MigrationLab {
 
     private static final String CLUSTER = LabClusterFile.CLUSTER;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     final Lab lab =
             Lab.builder()
@@ -137,7 +137,7 @@ final class MigrationLab {
                                 + "; migration: "
                                 + etcd.get(Migration.key(CLUSTER))
                                         .map(now -> now.phase() + ", " + now.status()),
-                PATIENCE,
+                TIMEOUT,
                 Duration.ofMillis(50),
                 condition);
     }

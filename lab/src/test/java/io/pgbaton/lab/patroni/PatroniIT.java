@@ -46,7 +46,7 @@ class PatroniIT {
 
     private static final int CLIENTS = 4;
     private static final Duration CALM = Duration.ofSeconds(15);
-    private static final Duration SOON = Duration.ofSeconds(180);
+    private static final Duration TIMEOUT = Duration.ofSeconds(180);
 
     private static Lab lab;
 
@@ -76,7 +76,7 @@ class PatroniIT {
         ClusterInspector look = new ClusterInspector(lab.nodes());
         Await.until(
                 "a whole cluster",
-                SOON,
+                TIMEOUT,
                 () ->
                         lab.primary()
                                         .filter(primary -> look.streamingFrom(primary) == 2)
@@ -155,7 +155,7 @@ class PatroniIT {
                 "create subscription feed connection '' publication feed with (connect = false, slot_name = none)");
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(2))
                 .untilAsserted(
                         () ->
@@ -218,7 +218,7 @@ class PatroniIT {
                             () -> LabAdoption.cli(lab, "switchover"), Thread::startVirtualThread);
             Await.until(
                     "the request",
-                    SOON,
+                    TIMEOUT,
                     () -> !etcd.get(Key.switchover(LabClusterFile.CLUSTER)).equals(earlier));
         } finally {
             // When
@@ -226,14 +226,14 @@ class PatroniIT {
         }
 
         // Then
-        assertThat(switchover).succeedsWithin(SOON).asString().contains("is primary in epoch");
+        assertThat(switchover).succeedsWithin(TIMEOUT).asString().contains("is primary in epoch");
     }
 
     @Test
     @Order(2)
     void shouldMeasureASwitchoverThroughBothPools() {
         // Given
-        Map<String, String> door =
+        Map<String, String> endpoint =
                 Map.of(
                         "PGBATON_THROUGH",
                         "host=" + lab.pgbouncer().address() + " port=6432 dbname=orders user=app",
@@ -241,10 +241,10 @@ class PatroniIT {
                         lab.pgbouncer().secrets().password(Role.APP));
 
         // When
-        String told = LabAdoption.cli(lab, door, "switchover", "--measure");
+        String reported = LabAdoption.cli(lab, endpoint, "switchover", "--measure");
 
         // Then
-        assertThat(told).contains("is primary in epoch", "by the new primary");
+        assertThat(reported).contains("is primary in epoch", "by the new primary");
     }
 
     @Test
@@ -264,9 +264,9 @@ class PatroniIT {
         }
     }
 
-    private static DrillOutcome drill(FailoverDrill.Trigger blow) {
-        try (FailoverDrill drill = new FailoverDrill(lab, CLIENTS, 100, blow)) {
-            return drill.run(FailoverDrill.Listener.NOBODY);
+    private static DrillOutcome drill(FailoverDrill.Trigger trigger) {
+        try (FailoverDrill drill = new FailoverDrill(lab, CLIENTS, 100, trigger)) {
+            return drill.run(FailoverDrill.Listener.NONE);
         }
     }
 

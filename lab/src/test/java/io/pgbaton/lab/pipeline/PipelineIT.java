@@ -40,13 +40,13 @@ class PipelineIT {
     @BeforeEach
     void aRepository() throws IOException {
         Commands.run("cp", "-r", lab.checkout().resolve("pipelines").toString(), "" + repository);
-        Path folder = Files.createDirectories(repository.resolve(".pgbaton/pgbaton-command"));
+        Path directory = Files.createDirectories(repository.resolve(".pgbaton/pgbaton-command"));
         String words =
                 lab.command().words().stream()
                         .map(word -> "'" + word + "'")
                         .collect(Collectors.joining(" "));
-        Files.writeString(folder.resolve("pgbaton"), "#!/bin/sh\nexec " + words + " \"$@\"\n");
-        Commands.run("chmod", "+x", folder.resolve("pgbaton").toString());
+        Files.writeString(directory.resolve("pgbaton"), "#!/bin/sh\nexec " + words + " \"$@\"\n");
+        Commands.run("chmod", "+x", directory.resolve("pgbaton").toString());
     }
 
     @Test

@@ -19,13 +19,13 @@ class WrittenFileTest {
 
     private static final String TEXT = "listen = all\ntimeout = 3\n\nlog = off\nusers = 100\n";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Path file = Path.of("");
 
     @BeforeEach
     void aFirstRun() throws Exception {
-        file = folder.resolve("made/settings.conf");
+        file = directory.resolve("made/settings.conf");
         assertThat(write(TEXT)).isEqualTo(new Run(0, List.of(file.toString())));
         assertThat(write(TEXT)).isEqualTo(new Run(0, List.of()));
     }
@@ -70,7 +70,7 @@ class WrittenFileTest {
 
         // Then
         assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.said().getFirst()).startsWith(file + " was not updated");
+        assertThat(refused.output().getFirst()).startsWith(file + " was not updated");
         assertThat(file).hasContent(theirs);
         assertThat(wanted).hasContent(next);
 
@@ -86,7 +86,7 @@ class WrittenFileTest {
     @Test
     void shouldKeepAFileOfUnknownOriginNextToItsOwn() throws Exception {
         // Given
-        Path found = folder.resolve("found.conf");
+        Path found = directory.resolve("found.conf");
         Files.writeString(found, "older = yes\n");
         file = found;
 
@@ -94,19 +94,19 @@ class WrittenFileTest {
         Run run = write(TEXT);
 
         // Then
-        assertThat(run.said())
+        assertThat(run.output())
                 .containsExactly(
                         found.toString(), "the previous content was saved in " + found + ".before");
         assertThat(found).hasContent(TEXT);
         assertThat(Path.of(found + ".before")).hasContent("older = yes\n");
     }
 
-    private record Run(int status, List<String> said) {}
+    private record Run(int status, List<String> output) {}
 
     private Run write(String text) throws IOException, InterruptedException {
         String script =
                 Path.of("../ansible/roles/written/files/write.sh").toAbsolutePath().toString();
-        String kept = folder.resolve("kept").toString();
+        String kept = directory.resolve("kept").toString();
         Process process =
                 new ProcessBuilder("sh", script, file.toString(), "", "", "0640", "", kept, "")
                         .redirectErrorStream(true)
@@ -114,10 +114,10 @@ class WrittenFileTest {
         try (var stdin = process.getOutputStream()) {
             stdin.write(text.getBytes(StandardCharsets.UTF_8));
         }
-        List<String> said =
+        List<String> output =
                 new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
                         .toList();
-        return new Run(process.waitFor(), said);
+        return new Run(process.waitFor(), output);
     }
 }

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-pgpool")
 class PgpoolChainIT {
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int CLIENTS = 4;
     private static final List<String> CONFIGURATORS = List.of("configurator-1", "configurator-2");
 
@@ -74,7 +74,7 @@ class PgpoolChainIT {
             // Then
             Await.until(
                     "the copy to be detached",
-                    SOON,
+                    TIMEOUT,
                     () ->
                             CONFIGURATORS.stream()
                                     .anyMatch(
@@ -86,12 +86,12 @@ class PgpoolChainIT {
                                                                             .toString())
                                                             .contains(
                                                                     "detaching an unidentified server")));
-            Await.until("pgpool-II to refuse writes", SOON, () -> !acceptsWrites(lab));
+            Await.until("pgpool-II to refuse writes", TIMEOUT, () -> !acceptsWrites(lab));
         } finally {
             lab.start(primary);
             LabAdoption.cli(lab, "release");
         }
-        Await.until("pgpool-II to accept writes", SOON, () -> acceptsWrites(lab));
+        Await.until("pgpool-II to accept writes", TIMEOUT, () -> acceptsWrites(lab));
     }
 
     private static boolean acceptsWrites(Lab lab) {
@@ -144,14 +144,14 @@ class PgpoolChainIT {
 
         // When
         lab.kill(dead);
-        Await.until("a failover", SOON, () -> !ADOPTED.topology().primary().equals(dead));
+        Await.until("a failover", TIMEOUT, () -> !ADOPTED.topology().primary().equals(dead));
         CONFIGURATORS.forEach(lab::start);
 
         // Then
         String primary = ADOPTED.topology().primary();
         Await.until(
                 "pgpool to write to " + primary,
-                SOON,
+                TIMEOUT,
                 () -> "up primary".equals(nodes().get(lab.node(primary).address())));
         lab.restart(dead);
         awaitAllNodes(primary, "none");
@@ -199,7 +199,7 @@ class PgpoolChainIT {
         Files.writeString(file, setting + "\n", StandardOpenOption.APPEND);
         // A smart shutdown would wait for PgBouncer's sessions.
         lab.signal(pgpool.name(), "INT");
-        Await.until("pgpool-II to stop", SOON, () -> lab.pid(pgpool.name()).isEmpty());
+        Await.until("pgpool-II to stop", TIMEOUT, () -> lab.pid(pgpool.name()).isEmpty());
         lab.start(pgpool.host());
     }
 
@@ -215,16 +215,16 @@ class PgpoolChainIT {
         Lab lab = ADOPTED.lab();
         Await.until(
                 "a switchover to " + node,
-                SOON,
+                TIMEOUT,
                 () -> {
                     SwitchoverOrder.give(lab, ADOPTED.topology().primary(), node);
                     return SwitchoverOrder.awaitEnd(lab).state() == SwitchoverRequest.State.DONE;
                 });
     }
 
-    private static DrillOutcome drill(FailoverDrill.Trigger blow) {
-        try (FailoverDrill drill = new FailoverDrill(ADOPTED.lab(), CLIENTS, 100, blow)) {
-            return drill.run(FailoverDrill.Listener.NOBODY);
+    private static DrillOutcome drill(FailoverDrill.Trigger trigger) {
+        try (FailoverDrill drill = new FailoverDrill(ADOPTED.lab(), CLIENTS, 100, trigger)) {
+            return drill.run(FailoverDrill.Listener.NONE);
         }
     }
 
@@ -255,7 +255,7 @@ class PgpoolChainIT {
                                                 + (node.name().equals(primary)
                                                         ? "primary"
                                                         : "standby")));
-        Await.until("pgpool to use " + wanted, SOON, () -> nodes().equals(wanted));
+        Await.until("pgpool to use " + wanted, TIMEOUT, () -> nodes().equals(wanted));
     }
 
     private static Map<String, String> nodes() {

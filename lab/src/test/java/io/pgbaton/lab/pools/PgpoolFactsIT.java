@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PgpoolFactsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The backend numbers in the lab's pgpool.conf. */
     private static final int PG1 = 1;
@@ -74,17 +74,17 @@ class PgpoolFactsIT {
         Instant leads = Instant.now();
         Await.until(
                 "pgpool to have led for a while",
-                SOON,
+                TIMEOUT,
                 () -> Instant.now().isAfter(leads.plusSeconds(3)));
 
         // When
         lab.pgpool().order("pcp_detach_node", lab.node("pg2"));
 
         // Then
-        Await.until("pg2 to be out", SOON, () -> departures().containsKey(PG2));
+        Await.until("pg2 to be out", TIMEOUT, () -> departures().containsKey(PG2));
         assertThat(departures().get(PG2)).matches(gone -> gone.isManual(true));
         lab.pgpool().order("pcp_attach_node", lab.node("pg2"));
-        Await.until("pg2 to be back", SOON, () -> departures().isEmpty());
+        Await.until("pg2 to be back", TIMEOUT, () -> departures().isEmpty());
     }
 
     @Test
@@ -102,9 +102,9 @@ class PgpoolFactsIT {
         // Then
         Await.until(
                 "pgpool to write to pg2",
-                SOON,
+                TIMEOUT,
                 () -> ask(Pcp::primary).equals(Optional.of(OptionalInt.of(PG2))));
-        Await.until("pg1 to be out", SOON, () -> departures().containsKey(PG1));
+        Await.until("pg1 to be out", TIMEOUT, () -> departures().containsKey(PG1));
         assertThat(departures().get(PG1)).matches(gone -> !gone.isManual(true));
         assertThat(lead()).isEqualTo(PcpFailure.Kind.REFUSED);
     }
@@ -131,7 +131,7 @@ class PgpoolFactsIT {
     }
 
     private static void awaitPcp() {
-        Await.until("PCP to answer", SOON, () -> ask(Pcp::settings).isPresent());
+        Await.until("PCP to answer", TIMEOUT, () -> ask(Pcp::settings).isPresent());
     }
 
     private static <T> Optional<T> ask(Question<T> question) {

@@ -62,7 +62,7 @@ class AcknowledgementIT {
             candidate.setAndLoad(FactsLab.NAMES, ABSENT);
             if (!candidate.promoteDespiteSuspendedProcess()) {
                 checkpointer.close();
-                await().atMost(FactsLab.SOON).until(() -> !candidate.inRecovery());
+                await().atMost(FactsLab.TIMEOUT).until(() -> !candidate.inRecovery());
             }
 
             // When

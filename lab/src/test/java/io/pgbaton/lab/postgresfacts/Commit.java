@@ -26,7 +26,7 @@ enum Commit {
             String pid = String.valueOf(FactsNode.ask(client, "select pg_backend_pid()"));
             CompletableFuture<Void> returned =
                     CompletableFuture.runAsync(() -> insert(client), Thread::startVirtualThread);
-            await().atMost(FactsLab.SOON).until(() -> returned.isDone() || waits(node, pid));
+            await().atMost(FactsLab.TIMEOUT).until(() -> returned.isDone() || waits(node, pid));
             if (!returned.isDone()) {
                 return WAITS_FOR_STANDBY;
             }

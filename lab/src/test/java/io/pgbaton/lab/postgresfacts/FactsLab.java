@@ -26,7 +26,7 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
      * The timeout for events that must eventually happen. No test draws a conclusion from its
      * expiry.
      */
-    static final Duration SOON = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     static final String NAMES = "synchronous_standby_names";
 
@@ -87,7 +87,7 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
             standby.resetAndLoad(NAMES);
         }
         String end = primary().flushed();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             assertThat(standby.receiverStatus()).isEqualTo("streaming");
@@ -105,6 +105,6 @@ final class FactsLab implements BeforeAllCallback, AfterEachCallback, AfterAllCa
     /** Stops a server immediately, without a checkpoint, like {@code pg_ctl stop -m immediate}. */
     void stopImmediately(FactsNode node) {
         lab().signal(node.name(), "QUIT");
-        await().atMost(SOON).until(() -> lab().state(node.name()) == HostState.DOWN);
+        await().atMost(TIMEOUT).until(() -> lab().state(node.name()) == HostState.DOWN);
     }
 }

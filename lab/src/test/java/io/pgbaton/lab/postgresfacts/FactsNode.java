@@ -123,7 +123,7 @@ record FactsNode(Lab lab, String name) {
     }
 
     private void awaitLoaded(String setting, String value) {
-        await().atMost(FactsLab.SOON)
+        await().atMost(FactsLab.TIMEOUT)
                 .until(() -> value.equals(ask("select current_setting('" + setting + "')")));
     }
 
@@ -148,7 +148,7 @@ record FactsNode(Lab lab, String name) {
 
     /** Waits until no walreceiver process is left. */
     void awaitNoReceiver() {
-        await().atMost(FactsLab.SOON).until(() -> "0".equals(receivers()));
+        await().atMost(FactsLab.TIMEOUT).until(() -> "0".equals(receivers()));
     }
 
     String receivers() {
@@ -203,7 +203,7 @@ record FactsNode(Lab lab, String name) {
     /** Promotes the node, and waits until it has left recovery. */
     void promoteAndAwait() {
         promote();
-        await().atMost(FactsLab.SOON).until(() -> !inRecovery());
+        await().atMost(FactsLab.TIMEOUT).until(() -> !inRecovery());
     }
 
     /**
@@ -216,7 +216,7 @@ record FactsNode(Lab lab, String name) {
         String blocked =
                 "select exists (select from pg_stat_activity where backend_type = 'startup' and wait_event = 'ProcSignalBarrier')";
         promote();
-        await().atMost(FactsLab.SOON).until(() -> !inRecovery() || isTrue(blocked));
+        await().atMost(FactsLab.TIMEOUT).until(() -> !inRecovery() || isTrue(blocked));
         return !inRecovery();
     }
 

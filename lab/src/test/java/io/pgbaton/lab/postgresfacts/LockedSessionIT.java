@@ -51,7 +51,7 @@ class LockedSessionIT {
         // Given
         try (ControlSession older = open(OLDER)) {
             CompletableFuture<?> sleeps = start(() -> older.execute("select pg_sleep(3600)"));
-            await().atMost(FactsLab.SOON)
+            await().atMost(FactsLab.TIMEOUT)
                     .until(
                             () ->
                                     facts.primary()
@@ -85,7 +85,7 @@ class LockedSessionIT {
 
             // When
             CompletableFuture<ControlSession> newer = start(() -> open(NEWER));
-            await().atMost(FactsLab.SOON).until(() -> stalled.hasPending(SIGTERM));
+            await().atMost(FactsLab.TIMEOUT).until(() -> stalled.hasPending(SIGTERM));
 
             // Then
             assertThat(newer).isNotDone();

@@ -105,7 +105,7 @@ class ReloadIT {
                                             Role.CONTROL.user(),
                                             new Secrets(facts.lab().run()).file(Role.CONTROL)),
                                     "postgres"),
-                            FactsLab.SOON);
+                            FactsLab.TIMEOUT);
         } catch (NodeException e) {
             throw new IllegalStateException(e);
         }

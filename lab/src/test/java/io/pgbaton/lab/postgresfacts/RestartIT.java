@@ -114,7 +114,7 @@ class RestartIT {
                 "test -e standby.signal && exit 1; touch mid_promotion; exec sleep infinity");
         candidate.promote();
         Path reached = candidate.data().resolve("mid_promotion");
-        await().atMost(FactsLab.SOON).until(() -> Files.exists(reached));
+        await().atMost(FactsLab.TIMEOUT).until(() -> Files.exists(reached));
         assertThat(candidate.data().resolve("pg_wal/00000002.history")).doesNotExist();
 
         // When
@@ -173,7 +173,7 @@ class RestartIT {
         source.checkpoint();
         facts.primary().write("insert into words values ('on the old line')");
         String old = facts.primary().flushed();
-        await().atMost(FactsLab.SOON).until(() -> target.replayedUpTo(old));
+        await().atMost(FactsLab.TIMEOUT).until(() -> target.replayedUpTo(old));
         facts.lab().stop("pg3");
         Path settings = target.data().resolve("postgresql.conf");
         byte[] own = Files.readAllBytes(settings);

@@ -69,7 +69,7 @@ class RevocationIT {
             String late = facts.primary().flushed();
 
             // Then
-            await().atMost(FactsLab.SOON).until(() -> standby.receivedUpTo(late));
+            await().atMost(FactsLab.TIMEOUT).until(() -> standby.receivedUpTo(late));
             assertThat(standby.isTrue("select '" + late + "'::pg_lsn > '" + seen + "'::pg_lsn"))
                     .isTrue();
         }
@@ -88,7 +88,7 @@ class RevocationIT {
             standby.reload();
             facts.primary().write("insert into words values ('meanwhile')");
             String end = facts.primary().flushed();
-            await().atMost(FactsLab.SOON).until(() -> standby.receivedUpTo(end));
+            await().atMost(FactsLab.TIMEOUT).until(() -> standby.receivedUpTo(end));
             assertThat(standby.pauseState()).isEqualTo("pause requested");
         }
         awaitPaused(standby);
@@ -121,12 +121,12 @@ class RevocationIT {
         FactsNode standby = facts.standby("pg2");
         standby.clearPrimaryConninfo();
         standby.awaitNoReceiver();
-        await().atMost(FactsLab.SOON).until(() -> standby.isTrue(DRAINED));
+        await().atMost(FactsLab.TIMEOUT).until(() -> standby.isTrue(DRAINED));
         List<@Nullable String> looks = new ArrayList<>();
         try (StoppedProcess startup = standby.stop("startup")) {
             // When
             standby.promote();
-            await().atMost(FactsLab.SOON).until(() -> startup.hasPending(StoppedProcess.SIGUSR2));
+            await().atMost(FactsLab.TIMEOUT).until(() -> startup.hasPending(StoppedProcess.SIGUSR2));
             standby.pauseReplay();
 
             // Then
@@ -137,7 +137,7 @@ class RevocationIT {
             assertThat(standby.isTrue(DRAINED)).isTrue();
             assertThat(standby.pauseState()).isEqualTo("pause requested");
         }
-        await().atMost(FactsLab.SOON)
+        await().atMost(FactsLab.TIMEOUT)
                 .ignoreExceptions()
                 .until(
                         () -> {
@@ -167,7 +167,7 @@ class RevocationIT {
         assertThat(standby.receiverStatus()).isEqualTo("streaming");
         facts.primary().write("insert into words values ('streamed')");
         String end = facts.primary().flushed();
-        await().atMost(FactsLab.SOON).until(() -> standby.receivedUpTo(end));
+        await().atMost(FactsLab.TIMEOUT).until(() -> standby.receivedUpTo(end));
         assertThat(standby.pauseState()).isEqualTo("paused");
     }
 
@@ -183,7 +183,7 @@ class RevocationIT {
         standby.promote();
 
         // Then
-        await().atMost(FactsLab.SOON).until(() -> !standby.inRecovery());
+        await().atMost(FactsLab.TIMEOUT).until(() -> !standby.inRecovery());
     }
 
     /**
@@ -201,15 +201,15 @@ class RevocationIT {
         try (Connection session = primary.connect(Role.CONTROL, "postgres")) {
             try (StoppedProcess postmaster = primary.stopPostmaster()) {
                 // When
-                String told = FactsNode.ask(session, "select pg_reload_conf()");
+                String reported = FactsNode.ask(session, "select pg_reload_conf()");
 
                 // Then
-                assertThat(told).isEqualTo("t");
+                assertThat(reported).isEqualTo("t");
                 assertThat(FactsNode.ask(session, FileSettings.query(FactsLab.NAMES)))
                         .isEqualTo(names);
                 assertThat(FactsNode.ask(session, current)).isEmpty();
             }
-            await().atMost(FactsLab.SOON)
+            await().atMost(FactsLab.TIMEOUT)
                     .until(() -> names.equals(FactsNode.ask(session, current)));
         }
     }
@@ -220,10 +220,10 @@ class RevocationIT {
      */
     private static void dialFrozenPrimary(FactsNode standby) {
         String conninfo = String.valueOf(standby.inFile("primary_conninfo"));
-        String afresh = conninfo.replace("=pg2", "=dials_afresh").replace("connect_timeout=2", "");
+        String fromScratch = conninfo.replace("=pg2", "=dials_afresh").replace("connect_timeout=2", "");
         facts.lab().freeze("pg1");
-        standby.setAndLoad("primary_conninfo", afresh);
-        await().atMost(FactsLab.SOON)
+        standby.setAndLoad("primary_conninfo", fromScratch);
+        await().atMost(FactsLab.TIMEOUT)
                 .until(
                         () ->
                                 standby.isTrue(
@@ -239,6 +239,6 @@ class RevocationIT {
     }
 
     private static void awaitPaused(FactsNode standby) {
-        await().atMost(FactsLab.SOON).until(() -> "paused".equals(standby.pauseState()));
+        await().atMost(FactsLab.TIMEOUT).until(() -> "paused".equals(standby.pauseState()));
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class AheadIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int UNACKNOWLEDGED = 3;
     private static final OrdersTable AHEAD = new OrdersTable("ahead");
 
@@ -42,18 +42,18 @@ class AheadIT {
         List<String> standbys = List.copyOf(before.rule().voters());
         PostgresServer ahead = CLUSTER.lab().node(standbys.getLast());
         AHEAD.createOn(primary);
-        Await.until("the table to arrive", SOON, () -> AHEAD.existsOn(ahead));
+        Await.until("the table to arrive", TIMEOUT, () -> AHEAD.existsOn(ahead));
         standbys.subList(0, 2)
                 .forEach(standby -> CLUSTER.lab().blockReplication(standby, primary.name()));
         AHEAD.insertUnacknowledged(primary, UNACKNOWLEDGED);
-        Await.until("the rows to arrive", SOON, () -> AHEAD.rowsOn(ahead) == UNACKNOWLEDGED);
+        Await.until("the rows to arrive", TIMEOUT, () -> AHEAD.rowsOn(ahead) == UNACKNOWLEDGED);
 
         // When
         CLUSTER.lab().freeze(ahead.name());
         CLUSTER.lab().kill(primary.name());
         Await.until(
                 "another primary",
-                SOON,
+                TIMEOUT,
                 () -> CLUSTER.topology().epoch().compareTo(before.epoch()) > 0);
         CLUSTER.lab().healAll();
         CLUSTER.lab().thaw(ahead.name());

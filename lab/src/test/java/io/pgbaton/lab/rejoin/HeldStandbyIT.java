@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long-recovery")
 class HeldStandbyIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String HELD = "pg4";
 
     private static Lab lab;
@@ -121,13 +121,13 @@ class HeldStandbyIT {
         delayAndDrop("past_fork");
         before.rule().voters().forEach(voter -> lab.blockReplication(voter, primary.name()));
         unacknowledged.insertUnacknowledged(primary, 3);
-        Await.until("the writes to wait", SOON, () -> unacknowledged.waitingOn(primary) >= 3);
+        Await.until("the writes to wait", TIMEOUT, () -> unacknowledged.waitingOn(primary) >= 3);
         awaitReceived();
 
         // When
         lab.cut(primary.name());
         lab.kill(primary.name());
-        Await.until("a failover", SOON, () -> !topology().primary().equals(primary.name()));
+        Await.until("a failover", TIMEOUT, () -> !topology().primary().equals(primary.name()));
         lab.healAll();
         awaitRepointed();
 
@@ -216,13 +216,13 @@ class HeldStandbyIT {
         try (LoadClient load =
                 LoadClient.start(() -> lab.pgbouncer().connect(new Properties()), 4, 100)) {
             // When
-            Await.until("writes", SOON, () -> load.acknowledgedCount() > 200);
+            Await.until("writes", TIMEOUT, () -> load.acknowledgedCount() > 200);
             awaitVoters(2);
             LabAdoption.cli(lab, "switchover");
             awaitVoters(2);
             String primary = topology().primary();
             lab.kill(primary);
-            Await.until("a failover", SOON, () -> !topology().primary().equals(primary));
+            Await.until("a failover", TIMEOUT, () -> !topology().primary().equals(primary));
             lab.restart(primary);
 
             // Then
@@ -354,7 +354,7 @@ class HeldStandbyIT {
     private static void awaitVoters(int count) {
         Await.until(
                 count + " voters",
-                SOON,
+                TIMEOUT,
                 () -> topology().pending() == null && topology().rule().voters().size() == count);
     }
 
@@ -370,7 +370,7 @@ class HeldStandbyIT {
     }
 
     private static void awaitTrue(String node, String condition) {
-        Await.until(condition + " on " + node, SOON, () -> isTrue(node, condition));
+        Await.until(condition + " on " + node, TIMEOUT, () -> isTrue(node, condition));
     }
 
     private static boolean isTrue(String node, String condition) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class LastVoterIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -79,10 +79,10 @@ class LastVoterIT {
 
             // When
             CLUSTER.lab().kill(before.primary());
-            Await.until("the last voter to be promoted", SOON, LastVoterIT::sealing);
+            Await.until("the last voter to be promoted", TIMEOUT, LastVoterIT::sealing);
             long sealed = CLUSTER.topology().epoch().number();
             CLUSTER.lab().restart(before.primary());
-            Await.until("the seal", SOON, () -> CLUSTER.topology().epoch().number() > sealed);
+            Await.until("the seal", TIMEOUT, () -> CLUSTER.topology().epoch().number() > sealed);
 
             // Then
             assertThat(CLUSTER.topology().primary()).isEqualTo(standbys.getFirst());
@@ -97,7 +97,7 @@ class LastVoterIT {
         CLUSTER.lab().kill(node);
         Await.until(
                 "the rule to shrink",
-                SOON,
+                TIMEOUT,
                 () ->
                         CLUSTER.topology().pending() == null
                                 && CLUSTER.topology().rule().voters().size() == 1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class MidPromotionIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ACKNOWLEDGED = 3;
     private static final OrdersTable ORDERS = new OrdersTable("orders_before");
 
@@ -78,7 +78,7 @@ class MidPromotionIT {
                 text ->
                         text.replace("synchronousStandbys: 1", "synchronousStandbys: 2")
                                 + "  rejoin: { reclone: automatic }\n");
-        Await.until("a rule of two", SOON, () -> CLUSTER.topology().rule().n() == 2);
+        Await.until("a rule of two", TIMEOUT, () -> CLUSTER.topology().rule().n() == 2);
         Health.await(CLUSTER.lab());
         Topology before = CLUSTER.topology();
 
@@ -107,7 +107,7 @@ class MidPromotionIT {
         CLUSTER.lab().kill(before.primary());
         Await.until(
                 "a promotion to begin",
-                SOON,
+                TIMEOUT,
                 () -> standbys.stream().anyMatch(MidPromotionIT::promoting));
         String candidate =
                 standbys.stream().filter(MidPromotionIT::promoting).findFirst().orElseThrow();
@@ -121,7 +121,7 @@ class MidPromotionIT {
     private static void awaitNextEpoch(Topology before) {
         Await.until(
                 "the next epoch",
-                SOON,
+                TIMEOUT,
                 () -> CLUSTER.topology().epoch().compareTo(before.epoch()) > 0);
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class PackagedLayoutIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -42,7 +42,7 @@ class PackagedLayoutIT {
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.awaitWrites(load);
             CLUSTER.lab().kill(old);
-            Await.until("another primary", SOON, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
         }
         Files.move(data.resolve("postgresql.conf"), elsewhere);
         Files.writeString(
@@ -53,15 +53,15 @@ class PackagedLayoutIT {
         Commands.run("mount", "--bind", data.toString(), data.toString());
 
         // When
-        String said;
+        String output;
         try {
-            said = prepare(old, data);
+            output = prepare(old, data);
         } finally {
             Commands.run("umount", data.toString());
         }
 
         // Then
-        assertThat(said).contains(old + " rewound; starts as a standby of ");
+        assertThat(output).contains(old + " rewound; starts as a standby of ");
         assertThat(data.resolve("conf.d/host.conf")).hasContent("# of " + old);
         assertThat(data.resolve("postgresql.auto.conf")).content().contains("work_mem = '5MB'");
         assertThat(Files.getOwner(data.resolve("standby.signal")).getName()).isEqualTo("postgres");
@@ -72,10 +72,10 @@ class PackagedLayoutIT {
 
     /** Runs {@code pgbaton node prepare} as root, as the systemd unit on Debian does. */
     private static String prepare(String node, Path data) {
-        List<String> words =
+        List<String> command =
                 new ArrayList<>(
                         new CommandJvm(CLUSTER.lab().checkout(), CLUSTER.lab().run()).words());
-        words.addAll(
+        command.addAll(
                 List.of(
                         "--etcd=" + CLUSTER.lab().etcdEndpoints(),
                         "node",
@@ -83,6 +83,6 @@ class PackagedLayoutIT {
                         "--node=" + node,
                         "--data=" + data,
                         "--bin=/usr/lib/postgresql/17/bin"));
-        return Commands.run(words.toArray(String[]::new));
+        return Commands.run(command.toArray(String[]::new));
     }
 }

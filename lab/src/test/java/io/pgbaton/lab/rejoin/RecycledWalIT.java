@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("each-version")
 class RecycledWalIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension private static final SharedLab CLUSTER = new SharedLab();
 
@@ -95,7 +95,7 @@ class RecycledWalIT {
         writeWal(node);
         Await.until(
                 "the standbys to receive the WAL",
-                SOON,
+                TIMEOUT,
                 () ->
                         ControlQuery.value(
                                         node,
@@ -111,7 +111,7 @@ class RecycledWalIT {
 
     /** Waits for the failover, and lets the new primary remove the WAL that no slot retains. */
     private void awaitReplacement(PostgresServer old) {
-        Await.until("a failover", SOON, () -> !primary().equals(old));
+        Await.until("a failover", TIMEOUT, () -> !primary().equals(old));
         primary().asSuperuser("checkpoint; checkpoint;");
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class RejoinIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int UNACKNOWLEDGED = 3;
     private static final int AHEAD = 8;
     private static final OrdersTable DIVERGED = new OrdersTable("diverged");
@@ -81,7 +81,7 @@ class RejoinIT {
         CLUSTER.lab().restart(node);
         Await.until(
                 node + " to be a voter again",
-                SOON,
+                TIMEOUT,
                 () -> CLUSTER.topology().rule().voters().contains(node));
         return Duration.ofNanos(System.nanoTime() - began);
     }
@@ -101,7 +101,7 @@ class RejoinIT {
                 .forEach(standby -> CLUSTER.lab().blockReplication(standby, primary.name()));
         DIVERGED.insertUnacknowledged(primary, UNACKNOWLEDGED);
         Await.until(
-                "the writes to wait", SOON, () -> DIVERGED.waitingOn(primary) >= UNACKNOWLEDGED);
+                "the writes to wait", TIMEOUT, () -> DIVERGED.waitingOn(primary) >= UNACKNOWLEDGED);
 
         // When
         CLUSTER.lab().cut(primary.name());
@@ -131,7 +131,7 @@ class RejoinIT {
         assertThat(LabAdoption.cli(CLUSTER.lab(), "history", after.epoch().toString()))
                 .contains(primary.name() + ", rewound", "; lost " + rejoin.lost());
         assertThat(DIVERGED.rowsOn(primary)).isZero();
-        Await.until("it to be told", SOON, () -> told(after, primary));
+        Await.until("it to be told", TIMEOUT, () -> told(after, primary));
     }
 
     /**
@@ -167,7 +167,7 @@ class RejoinIT {
     private static void awaitAnother(Topology before) {
         Await.until(
                 "another primary than " + before.primary(),
-                SOON,
+                TIMEOUT,
                 () ->
                         CLUSTER.topology().epoch().compareTo(before.epoch()) > 0
                                 && !CLUSTER.topology().primary().equals(before.primary()));

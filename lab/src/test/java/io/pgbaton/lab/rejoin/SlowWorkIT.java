@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long-recovery")
 class SlowWorkIT {
 
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     @RegisterExtension private static final AdoptedLab CLUSTER = new AdoptedLab();
 
@@ -67,7 +67,7 @@ class SlowWorkIT {
                 lab.kill(before.primary());
             }
             CLUSTER.awaitStatus("is still in progress");
-            Await.until("the seal", SOON, () -> !CLUSTER.topology().epoch().equals(before.epoch()));
+            Await.until("the seal", TIMEOUT, () -> !CLUSTER.topology().epoch().equals(before.epoch()));
 
             // Then
             assertThat(CLUSTER.topology().epoch()).isEqualTo(before.epoch().next());
@@ -101,7 +101,7 @@ class SlowWorkIT {
         SwitchoverOrder.carryOut(lab, old.name());
         Await.until(
                 "a shutdown of 20 s",
-                SOON,
+                TIMEOUT,
                 () ->
                         Pattern.compile("restarting .*, for [2-9]\\d s: .*shutting down")
                                 .matcher(LabAdoption.status(lab))
@@ -164,7 +164,7 @@ class SlowWorkIT {
         AtomicLong pid = new AtomicLong();
         Await.until(
                 "the base backup",
-                SOON,
+                TIMEOUT,
                 Duration.ofMillis(5),
                 () ->
                         pid.updateAndGet(_ -> Long.parseLong(ControlQuery.value(primary, query)))
@@ -177,7 +177,7 @@ class SlowWorkIT {
                 "select pg_logical_emit_message(true, 'lab', repeat('x', 12000000)); checkpoint;");
         Await.until(
                 "the slots to advance",
-                SOON,
+                TIMEOUT,
                 () ->
                         ControlQuery.value(
                                         primary,

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class TwoNodesIT {
 
-    private static final Duration SOON = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     @RegisterExtension
     private static final AdoptedLab CLUSTER = new AdoptedLab(lab -> lab.nodes(2));
@@ -45,7 +45,7 @@ class TwoNodesIT {
             // Then
             Await.until(
                     "the failover",
-                    SOON,
+                    TIMEOUT,
                     () -> !CLUSTER.topology().primary().equals(before.primary()));
             Health.await(lab);
             CLUSTER.assertWritesGoOn(load, before.rule().voters().first());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IdleUsageTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldSumTheUsageOfAComponentsHosts() throws IOException {
@@ -67,7 +67,7 @@ class IdleUsageTest {
 
     /** Creates a fake cgroup that contains this test's process and reports the given CPU time. */
     private Cgroup host(String name, long micros) throws IOException {
-        Path host = Files.createDirectory(folder.resolve(name));
+        Path host = Files.createDirectory(directory.resolve(name));
         Files.writeString(host.resolve("cpu.stat"), "usage_usec " + micros + "\n");
         Files.writeString(host.resolve("cgroup.procs"), ProcessHandle.current().pid() + "\n");
         return new Cgroup(host);

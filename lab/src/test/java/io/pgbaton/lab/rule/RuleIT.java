@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class RuleIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Lab lab;
     private static EtcdJsonClient etcd;
@@ -54,14 +54,14 @@ class RuleIT {
      * position, lags by up to one segment, and exits when its connection ends.
      */
     private static Process archiver(PostgresServer primary) {
-        Path folder = lab.run().make(lab.run().of("archiver"));
+        Path directory = lab.run().make(lab.run().of("archiver"));
         List<String> command =
                 new ArrayList<>(
                         List.of(
                                 "/usr/lib/postgresql/17/bin/pg_receivewal",
                                 "--no-loop",
                                 "--slot=barman",
-                                "--directory=" + folder,
+                                "--directory=" + directory,
                                 "--host=" + primary.address(),
                                 "--username=" + Role.REPLICATION.user()));
         try {
@@ -77,9 +77,9 @@ class RuleIT {
 
     private static Process start(List<String> command, PostgresServer primary, String option)
             throws IOException {
-        List<String> words = new ArrayList<>(command);
-        words.add(option);
-        ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+        List<String> arguments = new ArrayList<>(command);
+        arguments.add(option);
+        ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
         builder.environment().put("PGPASSFILE", primary.secrets().passFile().toString());
         return builder.start();
     }
@@ -150,7 +150,7 @@ class RuleIT {
     private static void awaitVoters(Set<String> voters) {
         Await.until(
                 "the rule to name " + voters,
-                SOON,
+                TIMEOUT,
                 () ->
                         topology().pending() == null
                                 && topology().rule().voters().equals(voters)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 class WhenShortIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static Lab lab;
     private static EtcdJsonClient etcd;
@@ -51,7 +51,7 @@ class WhenShortIT {
     /** An old primary is a voter before it has rejoined, so the rule alone does not suffice. */
     @BeforeEach
     void awaitWhole() {
-        Await.until("two streaming standbys", SOON, WhenShortIT::bothStream);
+        Await.until("two streaming standbys", TIMEOUT, WhenShortIT::bothStream);
         await("a whole rule", t -> t.rule().n() == 1 && t.rule().voters().size() == 2);
     }
 
@@ -64,12 +64,12 @@ class WhenShortIT {
         standbys.forEach(lab::kill);
         await("n = 0", t -> t.rule().n() == 0);
         write();
-        String told = LabAdoption.cli(lab, "status");
+        String reported = LabAdoption.cli(lab, "status");
         standbys.forEach(lab::start);
         awaitWhole();
 
         // Then
-        assertThat(told).contains("asynchronous (n = 0): commits do not wait for", "DEGRADED");
+        assertThat(reported).contains("asynchronous (n = 0): commits do not wait for", "DEGRADED");
         write();
         assertThat(LabAdoption.cli(lab, "status")).contains("ANY 1 of");
     }
@@ -137,7 +137,7 @@ class WhenShortIT {
 
     private static String awaitStatus(String text) {
         return Awaitility.await()
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .until(() -> LabAdoption.status(lab), status -> status.contains(text));
     }
 
@@ -150,8 +150,8 @@ class WhenShortIT {
                                 "shrinkAfter: 1s, whenShort: degrade"));
     }
 
-    private static void await(String what, Predicate<Topology> so) {
-        Await.until(what, SOON, () -> topology().pending() == null && so.test(topology()));
+    private static void await(String what, Predicate<Topology> condition) {
+        Await.until(what, TIMEOUT, () -> topology().pending() == null && condition.test(topology()));
     }
 
     private static boolean bothStream() {

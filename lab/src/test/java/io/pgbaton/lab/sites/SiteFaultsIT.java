@@ -254,7 +254,7 @@ class SiteFaultsIT {
                             .exceptionally(Throwable::toString);
             Await.until(
                     () -> point + "; the command: " + move.getNow("runs"),
-                    SitesLab.SOON,
+                    SitesLab.TIMEOUT,
                     Duration.ofMillis(10),
                     () -> {
                         Optional<String> sign = point.indicator(cluster, before);

@@ -66,7 +66,7 @@ class SitesIT {
 
     private static void awaitSiteStatus(Site site, String... parts) {
         Awaitility.await()
-                .atMost(SitesLab.SOON)
+                .atMost(SitesLab.TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreException(LabFailure.class)
                 .untilAsserted(

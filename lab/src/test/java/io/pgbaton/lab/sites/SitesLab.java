@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * new lab.
  */
 final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-    static final Duration SOON = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final LabBuilder builder;
     private @Nullable Lab running;
@@ -194,7 +194,7 @@ final class SitesLab implements BeforeEachCallback, AfterEachCallback, AfterAllC
     }
 
     static void await(String what, BooleanSupplier condition) {
-        Await.until(what, SOON, Duration.ofMillis(100), condition);
+        Await.until(what, TIMEOUT, Duration.ofMillis(100), condition);
     }
 
     /** Returns whether a node kept a copy of its old data when it rejoined during this test. */

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests access to an etcd that requires client certificates and a password. */
 class EtcdAccessIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String HOST = "etcd1";
     private static final Set<String> ADDRESS = Set.of("127.0.0.41");
     private static final Duration DAY = Duration.ofDays(1);
@@ -89,9 +89,9 @@ class EtcdAccessIT {
 
     /** An etcd member forgets its authentication tokens when it restarts. */
     @Test
-    void shouldLogInAgainWhenEtcdHasLostTheToken(@TempDir Path folder) throws Exception {
+    void shouldLogInAgainWhenEtcdHasLostTheToken(@TempDir Path directory) throws Exception {
         // Given
-        EtcdUser user = new EtcdUser("pgbaton", password(folder, "right"));
+        EtcdUser user = new EtcdUser("pgbaton", password(directory, "right"));
         etcdctl("user", "add", "root:top");
         etcdctl("user", "grant-role", "root", "root");
         etcdctl("role", "add", "pgbaton");
@@ -102,7 +102,7 @@ class EtcdAccessIT {
         try (Store store = connect(new EtcdAccess(own(), user))) {
             List<String> heard = new CopyOnWriteArrayList<>();
             long revision =
-                    await().atMost(SOON)
+                    await().atMost(TIMEOUT)
                             .ignoreExceptionsInstanceOf(StoreUnavailable.class)
                             .until(() -> write(store), written -> written > 0);
             try (AutoCloseable watch =
@@ -116,14 +116,14 @@ class EtcdAccessIT {
                 lab.start(HOST);
 
                 // Then
-                await().atMost(SOON)
+                await().atMost(TIMEOUT)
                         .ignoreExceptionsInstanceOf(StoreUnavailable.class)
                         .until(() -> write(store) > revision);
-                await().atMost(SOON).until(() -> heard.contains(Key.fleet().path()));
+                await().atMost(TIMEOUT).until(() -> heard.contains(Key.fleet().path()));
             }
             store.lease(Duration.ofSeconds(3)).close();
         }
-        EtcdUser wrong = new EtcdUser("pgbaton", password(folder, "wrong"));
+        EtcdUser wrong = new EtcdUser("pgbaton", password(directory, "wrong"));
         try (Store store = connect(new EtcdAccess(own(), wrong))) {
             assertThatExceptionOfType(StoreAccessDenied.class)
                     .isThrownBy(() -> store.get(Key.fleet()))
@@ -155,8 +155,8 @@ class EtcdAccessIT {
                 .orElseThrow();
     }
 
-    private static Path password(Path folder, String text) throws IOException {
-        Path file = folder.resolve(text);
+    private static Path password(Path directory, String text) throws IOException {
+        Path file = directory.resolve(text);
         Files.createFile(
                 file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -186,7 +186,7 @@ class EtcdAccessIT {
         return EtcdStore.connect(List.of(lab.etcdEndpoints()), access);
     }
 
-    private static void etcdctl(String... words) {
+    private static void etcdctl(String... arguments) {
         TlsFiles own = own();
         List<String> command =
                 new ArrayList<>(
@@ -196,7 +196,7 @@ class EtcdAccessIT {
                                 "--cacert=" + own.authority(),
                                 "--cert=" + own.certificate(),
                                 "--key=" + own.key()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(arguments));
         Commands.run(command.toArray(String[]::new));
     }
 }

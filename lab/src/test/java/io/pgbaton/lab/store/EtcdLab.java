@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class EtcdLab
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
-    static final Duration SOON = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<EtcdStore> connected = new ArrayList<>();
     private @Nullable Lab running;
@@ -38,7 +38,7 @@ final class EtcdLab
     @Override
     public void beforeEach(ExtensionContext context) {
         EtcdStore store = connect();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             assertThat(store.health().quorum()).isTrue();
@@ -82,7 +82,7 @@ final class EtcdLab
     /** Returns the name of the lab host that runs etcd's leader. */
     String leader(EtcdStore store) {
         String address =
-                await().atMost(SOON)
+                await().atMost(TIMEOUT)
                         .until(store::leaderHost, host -> host.isPresent())
                         .orElseThrow();
         return "etcd" + address.charAt(address.length() - 1);

@@ -1,6 +1,6 @@
 package io.pgbaton.lab.store;
 
-import static io.pgbaton.lab.store.EtcdLab.SOON;
+import static io.pgbaton.lab.store.EtcdLab.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -51,17 +51,17 @@ class EtcdLeaseIT {
             ETCD.lab().kill(ETCD.leader(store));
 
             // Then: the lease is renewed through the new etcd leader
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .ignoreException(StoreUnavailable.class)
                     .untilAsserted(() -> assertThat(store.get(suspicion)).isPresent());
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () ->
                                     assertThat(lease.remaining())
                                             .isGreaterThan(ttl.minus(ttl.dividedBy(4))));
             assertThat(lost).isFalse();
         }
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(StoreUnavailable.class)
                 .untilAsserted(() -> assertThat(store.get(suspicion)).isEmpty());
     }
@@ -127,8 +127,8 @@ class EtcdLeaseIT {
         private final List<LeaderGuard> fences = new CopyOnWriteArrayList<>();
 
         @Override
-        public void onElected(LeaderGuard fence, Lease lease) {
-            fences.add(fence);
+        public void onElected(LeaderGuard leaderGuard, Lease lease) {
+            fences.add(leaderGuard);
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.pgbaton.lab.store;
 
-import static io.pgbaton.lab.store.EtcdLab.SOON;
+import static io.pgbaton.lab.store.EtcdLab.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -85,7 +85,7 @@ class EtcdOutageIT {
         ETCD.lab().freeze(other);
 
         // When: any election has ended; one starts if the frozen member had just become the leader
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .ignoreException(StoreUnavailable.class)
                 .untilAsserted(() -> assertThat(store.get(hold)).isEmpty());
 
@@ -106,10 +106,10 @@ class EtcdOutageIT {
         // Then
         await().untilAsserted(() -> assertThat(store.health().quorum()).isTrue());
         await().during(Duration.ofSeconds(3))
-                .atMost(SOON)
+                .atMost(TIMEOUT)
                 .until(() -> store.health().unreachable().size() == 1);
         ETCD.lab().healAll();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(store.health().unreachable()).isEmpty());
     }
 
@@ -124,7 +124,7 @@ class EtcdOutageIT {
                         .toList();
         List<String> victims = List.of("etcd2", "etcd3");
         victims.forEach(ETCD.lab()::kill);
-        await().atMost(SOON).until(() -> !store.health().quorum());
+        await().atMost(TIMEOUT).until(() -> !store.health().quorum());
         long reads = requestsToFirstMember("unary");
         long opened = requestsToFirstMember("stream");
 
@@ -138,7 +138,7 @@ class EtcdOutageIT {
         assertThat(requestsToFirstMember("stream") - opened).isLessThan(CALLERS * 15L);
         victims.forEach(ETCD.lab()::start);
         try (Writer _ = new Writer(store, hold)) {
-            await().atMost(SOON).until(() -> notified.size() == CALLERS);
+            await().atMost(TIMEOUT).until(() -> notified.size() == CALLERS);
         }
         for (AutoCloseable watch : watches) {
             watch.close();
@@ -153,9 +153,9 @@ class EtcdOutageIT {
 
     private static long requestsToFirstMember(String type) throws Exception {
         String url = ETCD.lab().etcdEndpoints().split(",", 2)[0] + "/metrics";
-        try (BoundedHttp http = new BoundedHttp(SSLContext.getDefault(), SOON)) {
+        try (BoundedHttp http = new BoundedHttp(SSLContext.getDefault(), TIMEOUT)) {
             byte[] body =
-                    http.send(ServerAddress.parseHttp(url), request -> request, SOON).get().body();
+                    http.send(ServerAddress.parseHttp(url), request -> request, TIMEOUT).get().body();
             return new String(body, StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith("etcd_server_client_requests_total{"))
@@ -171,7 +171,7 @@ class EtcdOutageIT {
         String host = store.leaderHost().orElseThrow();
 
         // When: the request is retried, because a busy member may miss its deadline
-        await().atMost(SOON).until(() -> store.moveLeaderAwayFrom(host));
+        await().atMost(TIMEOUT).until(() -> store.moveLeaderAwayFrom(host));
 
         // Then
         await().untilAsserted(() -> assertThat(store.leaderHost()).get().isNotEqualTo(host));
@@ -180,6 +180,6 @@ class EtcdOutageIT {
     /** Waits for 100 more writes, which is long enough for any duplicate watch event to arrive. */
     private static void awaitWrites(Writer writer) {
         int enough = writer.writes() + 100;
-        await().atMost(SOON).until(() -> writer.writes() >= enough);
+        await().atMost(TIMEOUT).until(() -> writer.writes() >= enough);
     }
 }

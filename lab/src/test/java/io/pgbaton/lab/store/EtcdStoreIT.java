@@ -32,19 +32,19 @@ class EtcdStoreIT {
         // Given
         long token =
                 store.commit(null, List.of(Change.create(decider, member("one")))).orElseThrow();
-        LeaderGuard fence = new LeaderGuard(decider, token);
+        LeaderGuard leaderGuard = new LeaderGuard(decider, token);
         LeaderGuard stale = new LeaderGuard(decider, token - 1);
 
         // When
-        long written = store.commit(fence, List.of(Change.create(hold, hold("a")))).orElseThrow();
+        long written = store.commit(leaderGuard, List.of(Change.create(hold, hold("a")))).orElseThrow();
 
         // Then
         Versioned<Hold> read = store.get(hold).orElseThrow();
         assertThat(read).isEqualTo(new Versioned<>(hold("a"), written, written));
-        assertThat(store.commit(fence, List.of(Change.create(hold, hold("b"))))).isEmpty();
+        assertThat(store.commit(leaderGuard, List.of(Change.create(hold, hold("b"))))).isEmpty();
         assertThat(store.commit(stale, List.of(Change.replace(hold, read, hold("b"))))).isEmpty();
         assertThat(store.get(hold)).contains(read);
-        assertThat(store.commit(fence, List.of(Change.delete(hold, read)))).isPresent();
+        assertThat(store.commit(leaderGuard, List.of(Change.delete(hold, read)))).isPresent();
         assertThat(store.get(hold)).isEmpty();
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Tests event delivery while the Kafka broker is killed, frozen and restarted. */
 class EventBusIT {
 
-    private static final Duration SOON = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
     private static final String BROKER = "kafka1";
 
     private static Lab lab;
@@ -72,7 +72,7 @@ class EventBusIT {
         publisher.publish(new NodeRejoined("orders", "pg1", 2, "rewound", Instant.EPOCH));
 
         // Then
-        await().atMost(SOON).untilAsserted(() -> assertThat(heard).hasSize(2));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(heard).hasSize(2));
     }
 
     @Test
@@ -84,14 +84,14 @@ class EventBusIT {
         // When
         List<Event> sent = IntStream.range(0, 200).mapToObj(EventBusIT::alert).toList();
         sent.forEach(publisher::publish);
-        await().atMost(SOON).until(publisher::failing);
+        await().atMost(TIMEOUT).until(publisher::failing);
         assertThat(follower.sinceContact()).isGreaterThan(Duration.ofMillis(500));
         lab.start(BROKER);
 
         // Then
-        await().atMost(SOON).untilAsserted(() -> assertThat(heard).containsAll(sent));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(heard).containsAll(sent));
         assertThat(publisher.dropped()).isZero();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(follower.sinceContact())
@@ -108,13 +108,13 @@ class EventBusIT {
         long begin = System.nanoTime();
         IntStream.range(0, 1_000).mapToObj(EventBusIT::alert).forEach(publisher::publish);
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> follower.sinceContact().compareTo(Duration.ofSeconds(3)) > 0);
         lab.thaw(BROKER);
 
         // Then
         assertThat(took).isLessThan(Duration.ofMillis(500));
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(heard).hasSizeGreaterThanOrEqualTo(1_000));
     }
 
@@ -129,7 +129,7 @@ class EventBusIT {
 
         // When
         try (SlowHost slow = new SlowHost(lab, BROKER)) {
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () -> {
                                 publisher.publish(alert(1));
@@ -154,7 +154,7 @@ class EventBusIT {
 
     /** Waits until the topics exist and the follower has read them to the end. */
     private void awaitContact() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> {
                             publisher.publish(alert(-1));

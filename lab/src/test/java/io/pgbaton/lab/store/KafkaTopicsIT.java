@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Test;
 @Tag("reads-manual")
 class KafkaTopicsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String BROKER = "kafka1";
     private static final Event ALERT = new AlertResolved("orders", "pg1", "alert", Instant.EPOCH);
     private static final Event REJOIN =
@@ -107,7 +107,7 @@ class KafkaTopicsIT {
     void empty() throws Exception {
         admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
         admin.deleteTopics(topics()).all().get();
-        await().atMost(SOON).until(() -> topics().isEmpty() && acls() == 0);
+        await().atMost(TIMEOUT).until(() -> topics().isEmpty() && acls() == 0);
     }
 
     @Test
@@ -118,11 +118,11 @@ class KafkaTopicsIT {
 
         try (EventPublisher publisher = new EventPublisher(brokers, "/pgbaton/test/a")) {
             publisher.publish(ALERT);
-            await().atMost(SOON).until(publisher::failing);
+            await().atMost(TIMEOUT).until(publisher::failing);
 
             // When
             lab.start(BROKER);
-            await().atMost(SOON).until(() -> publisher.published() == 1);
+            await().atMost(TIMEOUT).until(() -> publisher.published() == 1);
         }
 
         // Then
@@ -136,7 +136,7 @@ class KafkaTopicsIT {
         grantAsTheManualSays();
         Topics.State healthy = new Topics.State.Checked(Map.of());
         try (TopicCheck check = new TopicCheck(brokers)) {
-            await().atMost(SOON).until(check::run, healthy::equals);
+            await().atMost(TIMEOUT).until(check::run, healthy::equals);
 
             // When
             lab.kill(BROKER);
@@ -145,7 +145,7 @@ class KafkaTopicsIT {
 
             // Then
             assertThat(during).isInstanceOf(Topics.State.Unreachable.class);
-            await().atMost(SOON).until(check::run, healthy::equals);
+            await().atMost(TIMEOUT).until(check::run, healthy::equals);
         }
     }
 
@@ -161,9 +161,9 @@ class KafkaTopicsIT {
         awaitRefused(Set.of());
 
         // Then
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> setting(Topic.OBSERVATIONS, "retention.ms").equals("600000"));
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .until(() -> setting(Topic.TOPOLOGY, "cleanup.policy").equals("compact"));
         assertThat(setting(Topic.ALERTS, "retention.ms")).isEqualTo("86400000");
     }
@@ -187,14 +187,14 @@ class KafkaTopicsIT {
             publisher.publish(REJOIN);
 
             // Then
-            await().atMost(SOON).until(() -> publisher.published() == 1);
+            await().atMost(TIMEOUT).until(() -> publisher.published() == 1);
             assertThat(publisher.queued()).isOne();
 
             // When
             create(Topic.ALERTS, Map.of());
 
             // Then
-            await().atMost(SOON).until(() -> publisher.published() == 2);
+            await().atMost(TIMEOUT).until(() -> publisher.published() == 2);
             assertThat(publisher.dropped()).isZero();
         }
     }
@@ -224,7 +224,7 @@ class KafkaTopicsIT {
                                 new ByteArrayDeserializer(),
                                 new ByteArrayDeserializer())) {
             // When
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(
                             () -> {
                                 publisher.publish(ALERT);
@@ -233,12 +233,12 @@ class KafkaTopicsIT {
             inGroup.subscribe(List.of(Topic.ALERTS.kafkaName()));
 
             // Then
-            assertThat(inGroup.poll(SOON)).isNotEmpty();
+            assertThat(inGroup.poll(TIMEOUT)).isNotEmpty();
         }
     }
 
     private static void awaitRefused(Set<Topic> expected) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(new Topics(brokers).ensure())
@@ -277,7 +277,7 @@ class KafkaTopicsIT {
                                     "User:pgbaton", "*", operation, AclPermissionType.ALLOW));
             admin.createAcls(List.of(acl)).all().get();
         }
-        await().atMost(SOON).until(() -> acls() == before + operations.length);
+        await().atMost(TIMEOUT).until(() -> acls() == before + operations.length);
     }
 
     private static int acls() throws Exception {
@@ -292,7 +292,7 @@ class KafkaTopicsIT {
         admin.createTopics(List.of(new NewTopic(topic.kafkaName(), 1, (short) 1).configs(settings)))
                 .all()
                 .get();
-        await().atMost(SOON).until(() -> topics().contains(topic.kafkaName()));
+        await().atMost(TIMEOUT).until(() -> topics().contains(topic.kafkaName()));
     }
 
     private static String setting(Topic topic, String name) throws Exception {

@@ -1,6 +1,6 @@
 package io.pgbaton.lab.store;
 
-import static io.pgbaton.lab.store.EtcdLab.SOON;
+import static io.pgbaton.lab.store.EtcdLab.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,12 +25,12 @@ class SlowEtcdIT {
         try (Lab lab = Lab.builder().etcd(1).start();
                 EtcdStore store = EtcdStore.connect(List.of(lab.etcdEndpoints()))) {
             // Given: the client has seen fast responses
-            await().atMost(SOON).until(() -> store.health().quorum());
+            await().atMost(TIMEOUT).until(() -> store.health().quorum());
 
             // When
             try (SlowHost slow = new SlowHost(lab, "etcd1")) {
                 // Then
-                await().atMost(SOON.multipliedBy(2))
+                await().atMost(TIMEOUT.multipliedBy(2))
                         .ignoreException(StoreUnavailable.class)
                         .untilAsserted(() -> commitWhileItHangs(store, slow));
             }
@@ -41,7 +41,7 @@ class SlowEtcdIT {
     private static void commitWhileItHangs(EtcdStore store, SlowHost slow) {
         for (int i = 0; i < 3; i++) {
             int round = slow.rounds();
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> slow.rounds() > round);
             Member member = new Member("m" + round, "127.0.0.1:1", Instant.EPOCH);

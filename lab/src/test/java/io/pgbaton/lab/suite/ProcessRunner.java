@@ -91,9 +91,9 @@ final class ProcessRunner implements UnitRunner {
 
     private Optional<Outcome> function(
             Unit unit, List<String> arguments, Duration timeout, Path log) {
-        List<String> words = new ArrayList<>(List.of("run"));
-        words.addAll(arguments);
-        return script(words, timeout, log).map(why -> Outcome.failure(unit.name(), why));
+        List<String> command = new ArrayList<>(List.of("run"));
+        command.addAll(arguments);
+        return script(command, timeout, log).map(why -> Outcome.failure(unit.name(), why));
     }
 
     /** Runs the script, and returns how it failed, with the end of its output. */

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests switchovers while clients hold long-running transactions or connections. */
 class BusyClientsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -107,14 +107,14 @@ class BusyClientsIT {
 
             // When
             try {
-                Await.until("three transactions", SOON, () -> sleeping(from) == 3);
+                Await.until("three transactions", TIMEOUT, () -> sleeping(from) == 3);
                 LabAdoption.cli(lab(), command.replace("PRIMARY", from).split(" ", -1));
             } finally {
                 stop.set(true);
             }
 
             // Then
-            assertThat(clients).allSatisfy(client -> assertThat(client).succeedsWithin(SOON));
+            assertThat(clients).allSatisfy(client -> assertThat(client).succeedsWithin(TIMEOUT));
             assertMovedWithoutFailures(from, load, since);
         }
     }
@@ -127,10 +127,10 @@ class BusyClientsIT {
         CompletableFuture<Void> superuser =
                 CompletableFuture.runAsync(
                         () -> lab().node(from).asSuperuser("SELECT pg_sleep(600)"));
-        Await.until("the superuser's transaction", SOON, () -> sleeping(from) == 1);
+        Await.until("the superuser's transaction", TIMEOUT, () -> sleeping(from) == 1);
         try (Connection late = pooled()) {
             ask(new SwitchoverRequest.Drain(4000, true));
-            Await.until("the request to wait", SOON, () -> request().wasStarted());
+            Await.until("the request to wait", TIMEOUT, () -> request().wasStarted());
             begin(late);
 
             // When
@@ -139,7 +139,7 @@ class BusyClientsIT {
             // Then
             assertThat(ended.state()).as("%s", ended).isEqualTo(SwitchoverRequest.State.DONE);
             assertThatThrownBy(late::commit).isInstanceOf(SQLException.class);
-            assertThat(superuser).failsWithin(SOON);
+            assertThat(superuser).failsWithin(TIMEOUT);
         }
     }
 
@@ -153,11 +153,11 @@ class BusyClientsIT {
                 LoadClient load = ADOPTED.load()) {
             begin(blocker);
             ask(new SwitchoverRequest.Drain(600_000, true));
-            Await.until("the request to wait", SOON, () -> request().wasStarted());
+            Await.until("the request to wait", TIMEOUT, () -> request().wasStarted());
 
             // When
             lab().kill(decider);
-            Await.until("another decider", SOON, () -> !List.of(decider, "").contains(decider()));
+            Await.until("another decider", TIMEOUT, () -> !List.of(decider, "").contains(decider()));
             ADOPTED.awaitWrites(load);
             LabAdoption.cli(lab(), "switchover", "--cancel");
 

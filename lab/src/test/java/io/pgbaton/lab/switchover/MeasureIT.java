@@ -83,12 +83,12 @@ class MeasureIT {
         String from = primary().name();
 
         // When
-        JsonNode told = Json.read(measure(pool(), "--max-gap", "1m", "--json"), JsonNode.class);
+        JsonNode reported = Json.read(measure(pool(), "--max-gap", "1m", "--json"), JsonNode.class);
 
         // Then
-        JsonNode clients = told.required("clients");
-        assertThat(told.required("passed").asBoolean()).isTrue();
-        assertThat(told.at("/switchover/report/to").asText())
+        JsonNode clients = reported.required("clients");
+        assertThat(reported.required("passed").asBoolean()).isTrue();
+        assertThat(reported.at("/switchover/report/to").asText())
                 .isEqualTo(primary().name())
                 .isNotEqualTo(from);
         assertThat(clients.required("failed").asInt()).isZero();
@@ -108,13 +108,13 @@ class MeasureIT {
                 lab.nodes().stream().map(PostgresServer::address).collect(Collectors.joining(","));
 
         // When
-        String told =
+        String reported =
                 failing("host=" + nodes + " target_session_attrs=read-write", "--max-gap", "1ms");
 
         // Then
         assertThat(primary().name()).isNotEqualTo(from);
-        assertThat(told).contains("is primary in epoch", "lost     1 of", "by the new primary");
-        assertThat(told.lines().toList().getLast())
+        assertThat(reported).contains("is primary in epoch", "lost     1 of", "by the new primary");
+        assertThat(reported.lines().toList().getLast())
                 .matches(
                         "pgbaton: 1 acknowledged write was lost; the longest gap between commits was \\d+ ms, the limit is 1"
                                 + " ms; \\d+ statements failed, the limit is 0");
@@ -147,36 +147,36 @@ class MeasureIT {
         assertOrdersNothing(pool(), "publication everything would include the test table");
     }
 
-    private static void assertOrdersNothing(String door, String why) {
+    private static void assertOrdersNothing(String endpoint, String why) {
         // Given
         Key<SwitchoverRequest> key = Key.switchover(LabClusterFile.CLUSTER);
         Optional<SwitchoverRequest> before = ADOPTED.etcd().get(key);
 
         // When
-        String told = failing(door);
+        String reported = failing(endpoint);
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .contains(why)
                 .endsWith("no switchover was requested")
                 .doesNotContain("not-this");
-        assertThat(told.lines()).hasSize(1);
+        assertThat(reported.lines()).hasSize(1);
         assertThat(ADOPTED.etcd().get(key)).isEqualTo(before);
     }
 
     /** Runs a measurement that must exit with status 1, and returns its output. */
-    private static String failing(String door, String... options) {
-        LabFailure failure = catchThrowableOfType(LabFailure.class, () -> measure(door, options));
+    private static String failing(String endpoint, String... options) {
+        LabFailure failure = catchThrowableOfType(LabFailure.class, () -> measure(endpoint, options));
         assertThat(failure).hasMessageContaining("exited with status 1");
         return failure.advice();
     }
 
-    private static String measure(String door, String... options) {
+    private static String measure(String endpoint, String... options) {
         return LabAdoption.cli(
                 lab,
                 Map.of(
                         "PGBATON_THROUGH",
-                        door + " dbname=orders user=app",
+                        endpoint + " dbname=orders user=app",
                         "PGPASSWORD",
                         lab.pgbouncer().secrets().password(Role.APP)),
                 Stream.concat(Stream.of("switchover", "--measure"), Stream.of(options))

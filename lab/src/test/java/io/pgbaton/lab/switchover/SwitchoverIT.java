@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("core")
 class SwitchoverIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @RegisterExtension static final SharedLab ADOPTED = new SharedLab();
 
@@ -59,7 +59,7 @@ class SwitchoverIT {
         // When
         DrillOutcome outcome;
         try (FailoverDrill drill = new FailoverDrill(lab, 4, 100, SwitchoverOrder::give)) {
-            outcome = drill.run(FailoverDrill.Listener.NOBODY);
+            outcome = drill.run(FailoverDrill.Listener.NONE);
         }
 
         // Then
@@ -76,10 +76,10 @@ class SwitchoverIT {
         String to = other(from);
 
         // When
-        String told = LabAdoption.cli(lab, "switchover", "--to", to);
+        String reported = LabAdoption.cli(lab, "switchover", "--to", to);
 
         // Then
-        assertThat(told).contains(to + " is primary in epoch");
+        assertThat(reported).contains(to + " is primary in epoch");
         assertThat(topology().primary()).isEqualTo(to);
         assertThat(ADOPTED.writable()).containsExactly(to);
         awaitStandby(from);
@@ -151,7 +151,7 @@ class SwitchoverIT {
             // When
             SwitchoverOrder.give(lab, from, other(from));
             Await.until(
-                    "the early one to be waited for", SOON, SwitchoverIT::isWaitingForTransactions);
+                    "the early one to be waited for", TIMEOUT, SwitchoverIT::isWaitingForTransactions);
             begin(late);
             early.commit();
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);
@@ -220,7 +220,7 @@ class SwitchoverIT {
         try (LoadClient load = ADOPTED.load()) {
             Await.until(
                     "the dry run to say what it does not know",
-                    SOON,
+                    TIMEOUT,
                     () ->
                             LabAdoption.cli(lab, "switchover", "--dry-run", "--to", to)
                                     .contains("no known blockers for a switchover"));
@@ -237,7 +237,7 @@ class SwitchoverIT {
             ADOPTED.assertWritesGoOn(load, from);
         } finally {
             // The candidate keeps its pg_hba.conf even when it is recloned, so restore the file.
-            Await.until(to + " to be a standby again", SOON, () -> isStandby(to));
+            Await.until(to + " to be a standby again", TIMEOUT, () -> isStandby(to));
             Files.writeString(access, before);
             lab.node(to).asSuperuser("SELECT pg_reload_conf()");
             Health.await(lab);
@@ -264,7 +264,7 @@ class SwitchoverIT {
         String decider = ADOPTED.etcd().get(Key.decider(LabClusterFile.CLUSTER)).orElseThrow().id();
         try (LoadClient load = ADOPTED.load()) {
             // When
-            Await.until("a switchover to be caught halfway", SOON, SwitchoverIT::caught);
+            Await.until("a switchover to be caught halfway", TIMEOUT, SwitchoverIT::caught);
             lab.kill(decider);
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);
 
@@ -279,7 +279,7 @@ class SwitchoverIT {
     private static void awaitStandby(String node) {
         Await.until(
                 node + " to be a voter again",
-                SOON,
+                TIMEOUT,
                 () -> topology().pending() == null && topology().rule().voters().contains(node));
         assertThat(isTrue(node, "SELECT pg_is_in_recovery()")).isTrue();
     }
@@ -317,7 +317,7 @@ class SwitchoverIT {
         AtomicBoolean caught = new AtomicBoolean();
         Await.until(
                 "nodes to be touched",
-                SOON,
+                TIMEOUT,
                 Duration.ofMillis(1),
                 () -> {
                     caught.set(touched());

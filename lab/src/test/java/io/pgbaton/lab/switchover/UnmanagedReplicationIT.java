@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-recovery")
 class UnmanagedReplicationIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String FIX = "alter subscription \"Feed\" set (synchronous_commit = on)";
 
     private static final String PUBLISH =
@@ -63,7 +63,7 @@ class UnmanagedReplicationIT {
             String warning = LabAdoption.cli(lab, "switchover", "--dry-run", "--force");
             inOrders(FIX);
             long before = rows("count(*)");
-            Await.until("more rows to arrive", SOON, () -> rows("count(*)") > before + 100);
+            Await.until("more rows to arrive", TIMEOUT, () -> rows("count(*)") > before + 100);
             LabAdoption.cli(lab, "switchover");
             publisher.execute("insert into stop default values");
             publishing.get();
@@ -76,7 +76,7 @@ class UnmanagedReplicationIT {
             long last =
                     Long.parseLong(
                             publisher.execute("insert into feed default values returning id"));
-            Await.until("the last row to arrive", SOON, () -> rows("max(id)") == last);
+            Await.until("the last row to arrive", TIMEOUT, () -> rows("max(id)") == last);
             assertThat(rows("count(*)")).isEqualTo(last);
             inOrders("drop subscription \"Feed\"; drop table feed");
         }
@@ -133,7 +133,7 @@ class UnmanagedReplicationIT {
     private void awaitStreams(PostgresServer primary, int undeclared) {
         Await.until(
                 undeclared + " undeclared replication connections",
-                SOON,
+                TIMEOUT,
                 () ->
                         new ClusterInspector(lab.nodes()).streamingFrom(primary)
                                 == lab.nodes().size() - 1 + undeclared);

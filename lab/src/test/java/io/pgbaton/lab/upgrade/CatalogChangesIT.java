@@ -43,17 +43,17 @@ class CatalogChangesIT {
     @FieldSource("io.pgbaton.lab.upgrade.CatalogChanges#ALL")
     void shouldNameEachKindOfCatalogChange(String change) {
         // When
-        List<String> told =
+        List<String> reported =
                 after(change.matches(SHARED) ? "postgres" : "orders", change).lines().toList();
 
         // Then
-        assertThat(told).hasSizeGreaterThan(1).first().isEqualTo("other");
+        assertThat(reported).hasSizeGreaterThan(1).first().isEqualTo("other");
     }
 
     @Test
     void shouldIgnoreRoutineClientActivityAndMaintenance() {
         // When
-        String told =
+        String reported =
                 after(
                         "orders",
                         """
@@ -63,7 +63,7 @@ class CatalogChangesIT {
                         """);
 
         // Then
-        assertThat(told.lines().skip(1)).isEmpty();
+        assertThat(reported.lines().skip(1)).isEmpty();
     }
 
     /** Otherwise the catalogs would be compared again during the switchover, while clients wait. */

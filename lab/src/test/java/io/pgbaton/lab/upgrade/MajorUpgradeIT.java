@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MajorUpgradeIT {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /**
      * The points in an upgrade switchover at which the decider is killed, other than {@link
@@ -142,7 +142,7 @@ class MajorUpgradeIT {
 
     private static LabBuilder withBoundaries(LabBuilder builder) {
         trigger = new BoundaryTrigger(folder.resolve("trigger"));
-        assertThat(trigger.folder().toFile().mkdir()).isTrue();
+        assertThat(trigger.directory().toFile().mkdir()).isTrue();
         return builder.etcd(1)
                 .coordinators(2)
                 .configurators(1)
@@ -187,14 +187,14 @@ class MajorUpgradeIT {
                 CompletableFuture.runAsync(
                         () -> pgbaton("major-upgrade", "start", "--to", "18"),
                         Thread::startVirtualThread);
-        Await.until("its refusal", SOON, () -> status().contains("public.page.language"));
+        Await.until("its refusal", TIMEOUT, () -> status().contains("public.page.language"));
         Await.until(
                 "the alert",
-                SOON,
+                TIMEOUT,
                 () -> LabAdoption.cli(LAB.lab(), "status").contains("public.page.language"));
         pgbaton("major-upgrade", "cancel");
-        assertThat(start).failsWithin(SOON);
-        Await.until("nothing to be left", SOON, () -> order().hasEnded());
+        assertThat(start).failsWithin(TIMEOUT);
+        Await.until("nothing to be left", TIMEOUT, () -> order().hasEnded());
         superuser("drop table page;");
         grant();
         assertThat(rehearse()).contains("PostgreSQL 18 accepts the schema of orders");
@@ -215,14 +215,14 @@ class MajorUpgradeIT {
             LAB.lab().kill(old);
 
             // Then
-            Await.until("another primary", SOON, () -> !LAB.topology().primary().equals(old));
+            Await.until("another primary", TIMEOUT, () -> !LAB.topology().primary().equals(old));
             LAB.assertWritesGoOn(load, LAB.topology().primary());
         }
-        Await.until("the end of the attempt", SOON, () -> order().state() != State.FOLLOWING);
+        Await.until("the end of the attempt", TIMEOUT, () -> order().state() != State.FOLLOWING);
         assertThat(order().answer())
                 .contains("replaced " + old + " as the primary", "start the upgrade again");
         LAB.lab().restart(old);
-        Await.until("nothing to be left", SOON, () -> order().hasEnded());
+        Await.until("nothing to be left", TIMEOUT, () -> order().hasEnded());
         assertThat(slots()).isZero();
         assertThat(on(LAB.topology().primary(), IN_TEMPLATE + "select nspname from pg_namespace;"))
                 .contains("public")
@@ -243,7 +243,7 @@ class MajorUpgradeIT {
                         Thread::startVirtualThread);
         restartHostAt(UpgradeProgress.Step.WORKING, MajorUpgradeIT::hostOfTheFirst);
         restartHostAt(UpgradeProgress.Step.COPIED, MajorUpgradeIT::decider);
-        assertThat(start).succeedsWithin(SOON);
+        assertThat(start).succeedsWithin(TIMEOUT);
         assertThat(onTheOtherSide("select 'known' from pg_statistic_ext_data;")).contains("known");
 
         // Then
@@ -284,12 +284,12 @@ class MajorUpgradeIT {
         superuser("insert into bill values (1, 7); insert into product values (1, 'ABC');");
 
         // Then
-        Await.until("the failure", SOON, () -> status().contains("keeps failing"));
+        Await.until("the failure", TIMEOUT, () -> status().contains("keeps failing"));
         onTheOtherSide("alter system reset log_destination;\nselect pg_reload_conf();");
         String complaint = "database orders: relation \"format\" does not exist";
-        Await.until("the reason", SOON, () -> status().contains(complaint));
+        Await.until("the reason", TIMEOUT, () -> status().contains(complaint));
         onBothSides("alter function fits set search_path = public;");
-        Await.until("it to follow", SOON, () -> status().contains("can be run now"));
+        Await.until("it to follow", TIMEOUT, () -> status().contains("can be run now"));
         assertThat(onTheOtherSide("select tenant, code from bill, product;")).contains("7", "ABC");
     }
 
@@ -424,13 +424,13 @@ class MajorUpgradeIT {
                         Thread::startVirtualThread);
         Await.until(
                 "a commit that nobody confirms",
-                SOON,
+                TIMEOUT,
                 () ->
                         forgotten.isDone()
                                 || onTheOtherSide("select wait_event from pg_stat_activity;")
                                         .contains("SyncRep"));
         pgbaton("major-upgrade", "switchback");
-        assertThat(forgotten).failsWithin(SOON);
+        assertThat(forgotten).failsWithin(TIMEOUT);
     }
 
     /** Switches over and back repeatedly, killing the decider at a different point each time. */
@@ -463,33 +463,33 @@ class MajorUpgradeIT {
             LAB.lab().kill(first.substring(0, first.indexOf('-')));
 
             // Then
-            Await.until("another primary", SOON, () -> !LAB.topology().primary().equals(first));
+            Await.until("another primary", TIMEOUT, () -> !LAB.topology().primary().equals(first));
             clients.awaitService();
             System.out.println("judged: " + clients.judge());
         }
-        Await.until("the way back to be lost", SOON, () -> order().state() == State.LOST);
+        Await.until("the way back to be lost", TIMEOUT, () -> order().state() == State.LOST);
     }
 
     /** Kills and restarts a host when the new side's first node reaches the given step. */
     private static void restartHostAt(UpgradeProgress.Step step, Supplier<String> host) {
         Await.until(
                 "a node that is " + step,
-                SOON,
+                TIMEOUT,
                 () ->
                         LAB.etcd()
                                 .get(Key.majorUpgrade(LabClusterFile.CLUSTER))
-                                .filter(order -> !order.hasEnded())
-                                .filter(order -> first(order, step))
+                                .filter(upgrade -> !upgrade.hasEnded())
+                                .filter(upgrade -> first(upgrade, step))
                                 .isPresent());
         String dead = host.get();
         LAB.lab().kill(dead);
         LAB.lab().start(dead);
     }
 
-    private static boolean first(MajorUpgrade order, UpgradeProgress.Step step) {
+    private static boolean first(MajorUpgrade upgrade, UpgradeProgress.Step step) {
         return LAB.etcd()
-                .get(Key.upgraded(LabClusterFile.CLUSTER, order.first()))
-                .filter(its -> its.order().equals(order.id()) && its.step() == step)
+                .get(Key.upgraded(LabClusterFile.CLUSTER, upgrade.first()))
+                .filter(progress -> progress.order().equals(upgrade.id()) && progress.step() == step)
                 .isPresent();
     }
 
@@ -516,7 +516,7 @@ class MajorUpgradeIT {
      * Runs a command while a client repeatedly truncates a table. TRUNCATE writes to the catalogs,
      * so they are compared again while clients wait.
      */
-    private static void whileAClientTruncates(String... words) {
+    private static void whileAClientTruncates(String... command) {
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Void> client =
                 CompletableFuture.runAsync(
@@ -532,16 +532,16 @@ class MajorUpgradeIT {
                         },
                         Thread::startVirtualThread);
         try {
-            pgbaton(words);
+            pgbaton(command);
         } finally {
             done.set(true);
         }
-        assertThat(client).succeedsWithin(SOON);
+        assertThat(client).succeedsWithin(TIMEOUT);
     }
 
     private static void awaitTheSameRows() {
         Pattern all = Pattern.compile("same rows +in (\\d+) of \\1 tables");
-        Await.until("all rows to be compared", SOON, () -> all.matcher(status()).find());
+        Await.until("all rows to be compared", TIMEOUT, () -> all.matcher(status()).find());
     }
 
     private static void onBothSides(String sql) {
@@ -580,7 +580,7 @@ class MajorUpgradeIT {
         pgbaton("major-upgrade", there ? "switchover" : "switchback");
         assertThat(LAB.topology().primary().endsWith("-18")).as("%s", boundary).isEqualTo(there);
         String dead = trigger.victim().orElseThrow().instance();
-        Await.until("its end", SOON, () -> LAB.lab().state(dead) == HostState.DOWN);
+        Await.until("its end", TIMEOUT, () -> LAB.lab().state(dead) == HostState.DOWN);
         LAB.lab().start(dead);
     }
 
@@ -604,8 +604,8 @@ class MajorUpgradeIT {
         LAB.lab().node(LAB.topology().primary()).asSuperuser("\\connect orders\n" + sql);
     }
 
-    private static void pgbaton(String... words) {
-        System.out.println(LabAdoption.cli(LAB.lab(), words));
+    private static void pgbaton(String... command) {
+        System.out.println(LabAdoption.cli(LAB.lab(), command));
     }
 
     private static MajorUpgrade order() {

@@ -95,18 +95,18 @@ class ObstacleIT {
 
     @ParameterizedTest
     @EnumSource
-    void shouldReportEachObstacleWithARemedyThatWorks(UpgradePrecheck obstacle)
+    void shouldReportEachObstacleWithARemedyThatWorks(UpgradePrecheck precheck)
             throws NodeException {
         // Given
-        Case given = given(obstacle);
-        apply(obstacle, given.put());
+        Case given = given(precheck);
+        apply(precheck, given.put());
 
         // When
         List<UpgradeFinding> found = survey().findings();
 
         // Then
         assertThat(found)
-                .filteredOn(finding -> finding.obstacle() == obstacle)
+                .filteredOn(finding -> finding.obstacle() == precheck)
                 .singleElement()
                 .satisfies(
                         finding ->
@@ -115,12 +115,12 @@ class ObstacleIT {
                                         .zipSatisfy(
                                                 given.names(),
                                                 (name, part) -> assertThat(name).contains(part)));
-        apply(obstacle, given.mend());
+        apply(precheck, given.mend());
         assertThat(survey().findings()).isEmpty();
     }
 
-    private static Case given(UpgradePrecheck obstacle) {
-        return switch (obstacle) {
+    private static Case given(UpgradePrecheck precheck) {
+        return switch (precheck) {
             case NOT_LOGICAL ->
                     new Case(
                             "alter system set wal_level = replica;",
@@ -300,8 +300,8 @@ class ObstacleIT {
         };
     }
 
-    private static void apply(UpgradePrecheck obstacle, String statements) {
-        switch (obstacle) {
+    private static void apply(UpgradePrecheck precheck, String statements) {
+        switch (precheck) {
             case NOT_LOGICAL, FEW_SLOTS, FEW_SENDERS, FEW_WORKERS, LOCK_TABLE ->
                     restartWith(statements);
             default -> asSuperuser(statements + "\nselect pg_reload_conf();\n");

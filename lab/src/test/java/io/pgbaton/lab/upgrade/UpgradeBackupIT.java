@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("long-upgrade")
 class UpgradeBackupIT {
 
-    private static final Duration SOON = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @RegisterExtension
     static final AdoptedLab LAB =
@@ -66,7 +66,7 @@ class UpgradeBackupIT {
             cli("major-upgrade", "start", "--to", "18", "--file", withTheThirdHost().toString());
 
             // Then
-            Await.until("WAL of the new side", SOON, () -> !segments("orders-18").isEmpty());
+            Await.until("WAL of the new side", TIMEOUT, () -> !segments("orders-18").isEmpty());
 
             // When
             Instant before = Instant.now();
@@ -74,12 +74,12 @@ class UpgradeBackupIT {
             cli("major-upgrade", "switchover");
 
             // Then
-            Await.until("a backup by itself", SOON, () -> cli("backup", "list").contains(" full "));
+            Await.until("a backup by itself", TIMEOUT, () -> cli("backup", "list").contains(" full "));
             String last = segments("orders").last();
             LAB.awaitWrites(load);
             Await.until(
                     "WAL of the old side",
-                    SOON,
+                    TIMEOUT,
                     () -> {
                         LAB.lab().node(old).asSuperuser("select pg_switch_wal()");
                         return segments("orders").last().compareTo(last) > 0;
@@ -128,10 +128,10 @@ class UpgradeBackupIT {
         return new MarkerRows(LAB.lab()).folder().toString();
     }
 
-    private static String cli(String... words) {
-        String said = LabAdoption.cli(LAB.lab(), words);
-        System.out.println(Instant.now() + " " + String.join(" ", words) + "\n" + said);
-        return said;
+    private static String cli(String... command) {
+        String output = LabAdoption.cli(LAB.lab(), command);
+        System.out.println(Instant.now() + " " + String.join(" ", command) + "\n" + output);
+        return output;
     }
 
     private static SortedSet<String> segments(String stanza) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long-monitoring")
 class BoundedLoginsIT {
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /**
      * The sockets that the services may have to one node. Each of three monitors has a probe, a
@@ -124,7 +124,7 @@ class BoundedLoginsIT {
     }
 
     private static void awaitMissedFor(String node, Duration time, Runnable eachSecond) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(
                         () -> {
@@ -139,7 +139,7 @@ class BoundedLoginsIT {
     }
 
     private static void awaitOutcome(String node, ProbeOutcome outcome) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(observations(node))

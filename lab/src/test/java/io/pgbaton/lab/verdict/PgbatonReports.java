@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  */
 public final class PgbatonReports implements AutoCloseable {
 
-    private static final Duration SOON = Duration.ofSeconds(45);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private final Lab lab;
     private final EtcdJsonClient etcd;
@@ -56,7 +56,7 @@ public final class PgbatonReports implements AutoCloseable {
      * event.
      */
     public void awaitVerdict(String verdict, String primary) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(etcd.get(Key.verdict(LabClusterFile.CLUSTER)))
@@ -77,7 +77,7 @@ public final class PgbatonReports implements AutoCloseable {
 
     /** Waits until etcd has no verdict, which means that the primary is healthy. */
     void awaitHealthy() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(etcd.get(Key.verdict(LabClusterFile.CLUSTER))).isEmpty());
     }
@@ -87,7 +87,7 @@ public final class PgbatonReports implements AutoCloseable {
      * event.
      */
     void awaitRefusal(String veto, Map<String, String> nodes) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
@@ -112,7 +112,7 @@ public final class PgbatonReports implements AutoCloseable {
     /** Waits until the alert is not stored in etcd. */
     void awaitNotFiring(String alert, String subject) {
         var key = Key.alert(LabClusterFile.CLUSTER, alert, subject);
-        await().atMost(SOON).untilAsserted(() -> assertThat(etcd.get(key)).isEmpty());
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(etcd.get(key)).isEmpty());
     }
 
     void awaitAlert(String alert, String node) {
@@ -133,7 +133,7 @@ public final class PgbatonReports implements AutoCloseable {
     }
 
     private void awaitTold(Predicate<Event> wanted) {
-        await().atMost(SOON.multipliedBy(2))
+        await().atMost(TIMEOUT.multipliedBy(2))
                 .untilAsserted(() -> assertThat(heard).anyMatch(wanted));
     }
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long-monitoring")
 class SlownessIT {
 
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final List<String> VANTAGES = List.of("a", "b", "c");
     private static final List<String> MONITORS = List.of("monitor-a", "monitor-b", "monitor-c");
 
@@ -88,7 +88,7 @@ class SlownessIT {
         // When
         MONITORS.forEach(monitor -> lab.cutBetween(monitor, before.primary()));
         try {
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> redials() >= redials + 3 || !topology().equals(before));
         } finally {
             MONITORS.forEach(monitor -> lab.healBetween(monitor, before.primary()));
@@ -155,7 +155,7 @@ class SlownessIT {
             lab.kill(before.primary());
 
             // Then
-            await().atMost(SOON).until(() -> !topology().primary().equals(before.primary()));
+            await().atMost(TIMEOUT).until(() -> !topology().primary().equals(before.primary()));
         } finally {
             lab.restart(before.primary());
         }
@@ -172,7 +172,7 @@ class SlownessIT {
             switchover =
                     CompletableFuture.supplyAsync(
                             () -> LabAdoption.cli(lab, "switchover"), Thread::startVirtualThread);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .until(() -> etcd.get(Key.switchover(LabClusterFile.CLUSTER)).isPresent());
         } finally {
             // When
@@ -180,7 +180,7 @@ class SlownessIT {
         }
 
         // Then
-        assertThat(switchover).succeedsWithin(SOON);
+        assertThat(switchover).succeedsWithin(TIMEOUT);
         assertThat(topology().primary()).isNotEqualTo(before.primary());
     }
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class VerdictIT {
 
-    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String DECIDER = "coordinator-1";
 
     /**
@@ -149,7 +149,7 @@ class VerdictIT {
 
         // Then
         reports.awaitVerdict("stuck", primary);
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER)))
@@ -220,7 +220,7 @@ class VerdictIT {
 
             // Then
             awaitAnotherPrimaryThan(old);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () ->
                                     assertThat(reports.events())
@@ -301,7 +301,7 @@ class VerdictIT {
             // Then
             reports.awaitAlert("read-only", old);
             awaitAnotherPrimaryThan(old);
-            await().atMost(SOON)
+            await().atMost(TIMEOUT)
                     .untilAsserted(
                             () ->
                                     assertThat(etcd.get(Key.switchover(LabClusterFile.CLUSTER)))
@@ -346,7 +346,7 @@ class VerdictIT {
 
         // Then
         reports.awaitHealthy();
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(etcd.get(Key.refusal(LabClusterFile.CLUSTER))).isEmpty());
         assertThat(topology()).isEqualTo(before);
@@ -379,12 +379,12 @@ class VerdictIT {
     }
 
     private static void awaitAnotherPrimaryThan(String old) {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(topology().primary()).isNotEqualTo(old));
     }
 
     private static void awaitOneWritable() {
-        await().atMost(SOON)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () ->
                                 assertThat(new ClusterInspector(lab.nodes()).writable())

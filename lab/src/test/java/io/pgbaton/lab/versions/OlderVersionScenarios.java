@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("long-versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class OlderVersionScenarios {
-    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final AdoptedLab cluster;
     private final int target;
@@ -83,7 +83,7 @@ abstract class OlderVersionScenarios {
         // When
         lab.cut(old);
         lab.kill(old);
-        Await.until("a new primary", SOON, () -> !cluster.topology().primary().equals(old));
+        Await.until("a new primary", TIMEOUT, () -> !cluster.topology().primary().equals(old));
         lab.healAll();
         Topology after = cluster.topology();
         lab.restart(old);
@@ -132,7 +132,7 @@ abstract class OlderVersionScenarios {
         for (PostgresServer node : cluster.lab().nodes()) {
             Await.until(
                     "work_mem on " + node.name(),
-                    SOON,
+                    TIMEOUT,
                     () -> sql(node.name(), "show work_mem").equals("7MB"));
         }
     }
@@ -207,8 +207,8 @@ abstract class OlderVersionScenarios {
         assertThat(report.flawless()).as(report.sentence()).isTrue();
     }
 
-    private String cli(String... words) {
-        return LabAdoption.cli(cluster.lab(), words);
+    private String cli(String... command) {
+        return LabAdoption.cli(cluster.lab(), command);
     }
 
     /** Runs statements as the superuser on a server of either version. */

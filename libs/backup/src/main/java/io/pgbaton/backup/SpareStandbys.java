@@ -18,7 +18,7 @@ final class SpareStandbys {
      * The maximum replay lag in bytes. A backup starts only after the standby has replayed all
      * earlier WAL.
      */
-    static final long MOST_BEHIND = 256L << 20;
+    static final long MAX_BEHIND = 256L << 20;
 
     private SpareStandbys() {}
 
@@ -30,7 +30,7 @@ final class SpareStandbys {
      */
     static List<String> of(ClusterSpec spec, Topology topology, Map<String, Long> behind) {
         return spec.nodes().stream()
-                .filter(node -> behind.getOrDefault(node.name(), Long.MAX_VALUE) <= MOST_BEHIND)
+                .filter(node -> behind.getOrDefault(node.name(), Long.MAX_VALUE) <= MAX_BEHIND)
                 .filter(node -> isDispensable(node.name(), topology, behind.keySet()))
                 .sorted(
                         Comparator.comparing((ClusterSpec.Node node) -> needed(node, topology))

@@ -38,7 +38,7 @@ class SpareStandbysTest {
                     """,
                     "the test");
 
-    private static final long FAR = SpareStandbys.MOST_BEHIND + 1;
+    private static final long FAR = SpareStandbys.MAX_BEHIND + 1;
 
     @Test
     void shouldListTheLeastImportantStandbyFirst() {

@@ -20,23 +20,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class Assessment {
 
-    private final DiscoveredCluster lineup;
-    private final FailoverManager lead;
+    private final DiscoveredCluster discovered;
+    private final FailoverManager manager;
     private final Databases databases;
     private final ServerRules.Comparison comparison;
     private final Notes notes = new Notes();
 
     /** The reason why each unfit standby would not take over, by standby name. */
-    private final Map<String, String> hindrances = new HashMap<>();
+    private final Map<String, String> blockers = new HashMap<>();
 
     Assessment(
-            DiscoveredCluster lineup,
-            FailoverManager lead,
+            DiscoveredCluster discovered,
+            FailoverManager manager,
             Databases databases,
             ServerRules.Comparison comparison) {
         this.comparison = comparison;
-        this.lineup = lineup;
-        this.lead = lead;
+        this.discovered = discovered;
+        this.manager = manager;
         this.databases = databases;
     }
 
@@ -50,10 +50,10 @@ final class Assessment {
             List<NodeAddress> named,
             Function<String, Optional<InetAddress>> resolver,
             Instant now) {
-        Missing.recordFindings(lineup, lead, named, notes);
-        ServerRules rules = new ServerRules(lineup, lead, comparison);
+        Missing.recordFindings(discovered, manager, named, notes);
+        ServerRules rules = new ServerRules(discovered, manager, comparison);
         Readiness readiness = rules.evaluate(resolver, now, notes);
-        if (lineup.primaries().size() != 1) {
+        if (discovered.primaries().size() != 1) {
             String summary = withoutOnePrimary();
             readiness.defects().forEach(notes::add);
             return report(
@@ -64,45 +64,49 @@ final class Assessment {
                     CheckReport.Answer.UNKNOWN,
                     CheckReport.Answer.UNKNOWN);
         }
-        Server primary = lineup.primaries().getFirst();
-        if (Boolean.TRUE.equals(primary.sight().commits().readOnly())) {
+        Server primary = discovered.primaries().getFirst();
+        if (Boolean.TRUE.equals(primary.snapshot().commits().readOnly())) {
             notes.add(
                     ReadinessFinding.urgent(
                             primary.name(),
                             "rejects writes because default_transaction_read_only is on: find out who set it, then reset it"));
         }
-        if (primary.sight().fitness().wal().unarchived() != null) {
+        if (primary.snapshot().fitness().wal().unarchived() != null) {
             notes.addDataLoss(
                     ReadinessFinding.weak(
                             primary.name(),
                             "cannot archive its WAL, so the archive lacks the newest changes and pg_wal is growing: fix archive_command or archive_library; see the server log for the errors"));
         }
         List<Server> allowed =
-                lineup.standbys().stream()
-                        .filter(standby -> lead.exclusionReason(standby).isEmpty())
+                discovered.standbys().stream()
+                        .filter(standby -> manager.exclusionReason(standby).isEmpty())
                         .toList();
         // If the manager would promote no standby, an operator can still choose any of them.
-        List<Server> choice = allowed.isEmpty() ? lineup.standbys() : allowed;
+        List<Server> choice = allowed.isEmpty() ? discovered.standbys() : allowed;
         List<Server> fit =
-                lineup.standbys().stream().filter(standby -> isFit(standby, readiness)).toList();
-        List<Server> heirs = choice.stream().filter(fit::contains).toList();
-        Succession succession = new Succession(lineup, lead, heirs);
+                discovered.standbys().stream()
+                        .filter(standby -> isFit(standby, readiness))
+                        .toList();
+        List<Server> successors = choice.stream().filter(fit::contains).toList();
+        Succession succession = new Succession(discovered, manager, successors);
         succession.note(notes);
-        succession.blocked().forEach(name -> hindrances.put(name, "would not restore writes"));
+        succession.blocked().forEach(name -> blockers.put(name, "would not restore writes"));
         Claim loss =
-                new Loss(lineup, primary, lead, notes)
-                        .of(heirs.isEmpty() ? choice : heirs, databases);
-        Claim acts = lead.wouldFailOver(lineup, allowed, rules.spec(), notes);
+                new Loss(discovered, primary, manager, notes)
+                        .of(successors.isEmpty() ? choice : successors, databases);
+        Claim acts = manager.wouldFailOver(discovered, allowed, rules.spec(), notes);
         Claim writes =
-                heirs.isEmpty()
+                successors.isEmpty()
                         ? claimWithoutCandidate(primary, fit)
                         : succession.writesResumeClaim(acts.answer());
-        heirs.forEach(heir -> StandbyFitness.recordPromotionRisks(heir, lineup, lead, notes));
+        successors.forEach(
+                successor ->
+                        StandbyFitness.recordPromotionRisks(successor, discovered, manager, notes));
         LogicalSlots.noteUnprotected(primary, notes);
         readiness.defects().forEach(notes::add);
         String first = "If %s died now, %s".formatted(primary.name(), writes.sentence());
         return report(
-                lineup.hasNoStandby()
+                discovered.hasNoStandby()
                         ? first + " " + loss.sentence()
                         : String.join(" ", first, acts.sentence(), loss.sentence()),
                 primary.name(),
@@ -116,8 +120,8 @@ final class Assessment {
         Optional<StandbyFitness.Hindrance> found =
                 StandbyFitness.promotionBlocker(standby, readiness);
         found.map(StandbyFitness.Hindrance::what)
-                .or(() -> lead.exclusionReason(standby))
-                .ifPresent(what -> hindrances.put(standby.name(), what));
+                .or(() -> manager.exclusionReason(standby))
+                .ifPresent(what -> blockers.put(standby.name(), what));
         found.filter(hindrance -> hindrance.cure() != null)
                 .ifPresent(
                         hindrance ->
@@ -138,12 +142,12 @@ final class Assessment {
      * @param fit the standbys that could take over, although the manager would not choose them
      */
     private Claim claimWithoutCandidate(Server primary, List<Server> fit) {
-        if (!lineup.loose().isEmpty()) {
+        if (!discovered.loose().isEmpty()) {
             return Claim.unknown(
                     "it is unknown whether a standby could take over: %s could not be queried."
-                            .formatted(Words.count(lineup.loose().size(), "standby")));
+                            .formatted(Words.count(discovered.loose().size(), "standby")));
         }
-        if (lineup.standbys().isEmpty()) {
+        if (discovered.standbys().isEmpty()) {
             notes.add(
                     ReadinessFinding.unfit(
                             primary.name(),
@@ -153,7 +157,7 @@ final class Assessment {
         String which =
                 fit.isEmpty()
                         ? "no standby"
-                        : "no standby that %s may promote".formatted(lead.name());
+                        : "no standby that %s may promote".formatted(manager.name());
         notes.add(
                 ReadinessFinding.unfit(
                         ReadinessFinding.CLUSTER,
@@ -164,12 +168,12 @@ final class Assessment {
     }
 
     private String withoutOnePrimary() {
-        List<String> primaries = Words.names(lineup.primaries());
+        List<String> primaries = Words.names(discovered.primaries());
         if (primaries.isEmpty()) {
             boolean streams =
-                    lineup.servers().stream()
+                    discovered.servers().stream()
                             .filter(server -> server.stream() == null)
-                            .map(server -> server.sight().receiver())
+                            .map(server -> server.snapshot().receiver())
                             .anyMatch(receiver -> receiver != null && receiver.streams());
             if (streams) {
                 notes.unknown(
@@ -213,25 +217,25 @@ final class Assessment {
                 primary,
                 successors,
                 writes,
-                lead.name(),
+                manager.name(),
                 automatic,
                 loss,
-                lineup.servers().stream().map(this::node).toList(),
+                discovered.servers().stream().map(this::node).toList(),
                 findings,
                 unknown);
     }
 
     private CheckReport.Node node(Server server) {
-        ServerSnapshot sight = server.sight();
+        ServerSnapshot snapshot = server.snapshot();
         Streams.Flow stream = server.stream();
         return new CheckReport.Node(
                 server.name(),
-                sight.address().endpoint(),
-                sight.major(),
-                sight.standby() ? CheckReport.Role.STANDBY : CheckReport.Role.PRIMARY,
-                stream == null ? null : lineup.name(stream.upstream()),
+                snapshot.address().endpoint(),
+                snapshot.major(),
+                snapshot.standby() ? CheckReport.Role.STANDBY : CheckReport.Role.PRIMARY,
+                stream == null ? null : discovered.name(stream.upstream()),
                 server.synchronous(),
-                sight.standby() ? server.behind() : null,
-                hindrances.get(server.name()));
+                snapshot.standby() ? server.behind() : null,
+                blockers.get(server.name()));
     }
 }

@@ -55,8 +55,8 @@ public final class ClusterCheck {
 
     /** Discovers and queries the cluster's servers, and returns the report. */
     public static Outcome run(NodeDialer dialer, Request request, Instant now) {
-        ReadOnlyQueries visits = new ReadOnlyQueries(dialer, request.login());
-        Discovery discovery = new Discovery(visits);
+        ReadOnlyQueries queries = new ReadOnlyQueries(dialer, request.login());
+        Discovery discovery = new Discovery(queries);
         List<NodeAddress> named = request.login().string().servers();
         ServerSnapshots first = discovery.discoverFrom(named);
         if (first.all().isEmpty()) {
@@ -69,44 +69,44 @@ public final class ClusterCheck {
             return new Unseen(causes, discovery.passwordRefused());
         }
         List<ServerSnapshot> own = DiscoveredCluster.selectMajorityCluster(first);
-        Databases databases = databases(visits, own);
-        FailoverManager lead = lead(visits, discovery, own, databases, request.patroni());
-        ServerSnapshots all = discovery.discoverFrom(addresses(lead.members()));
+        Databases databases = databases(queries, own);
+        FailoverManager manager = lead(queries, discovery, own, databases, request.patroni());
+        ServerSnapshots all = discovery.discoverFrom(addresses(manager.members()));
         if (own.stream().allMatch(ServerSnapshot::standby)) {
             // The primary may have been found only through the manager's member list.
-            databases = databases(visits, DiscoveredCluster.selectMajorityCluster(all));
+            databases = databases(queries, DiscoveredCluster.selectMajorityCluster(all));
         }
-        DiscoveredCluster lineup =
+        DiscoveredCluster discovered =
                 DiscoveredCluster.of(
                         all.with(
                                 Positions.read(
-                                        visits, DiscoveredCluster.selectMajorityCluster(all))),
-                        lead.members());
+                                        queries, DiscoveredCluster.selectMajorityCluster(all))),
+                        manager.members());
         CheckReport report =
                 new Assessment(
-                                lineup,
-                                lead,
+                                discovered,
+                                manager,
                                 databases,
-                                ServerRules.Comparison.of(visits, request.allowedDifferences()))
+                                ServerRules.Comparison.of(queries, request.allowedDifferences()))
                         .report(
                                 named,
                                 host ->
                                         new Addresses()
                                                 .resolveWithin(host, RESOLVER).stream().findFirst(),
                                 now);
-        return new Seen(report, Draft.of(lineup, lead, request.name()));
+        return new Seen(report, Draft.of(discovered, manager, request.name()));
     }
 
-    private static Databases databases(ReadOnlyQueries visits, List<ServerSnapshot> own) {
+    private static Databases databases(ReadOnlyQueries queries, List<ServerSnapshot> own) {
         return own.stream()
-                .filter(sight -> !sight.standby())
+                .filter(snapshot -> !snapshot.standby())
                 .findFirst()
-                .map(primary -> Databases.of(visits, primary))
+                .map(primary -> Databases.of(queries, primary))
                 .orElse(Databases.NONE);
     }
 
     private static FailoverManager lead(
-            ReadOnlyQueries visits,
+            ReadOnlyQueries queries,
             Discovery discovery,
             List<ServerSnapshot> own,
             Databases databases,
@@ -115,7 +115,7 @@ public final class ClusterCheck {
                 own.stream().sorted(Comparator.comparing(ServerSnapshot::standby)).toList();
         List<ServerSnapshot> patronis =
                 primaryFirst.stream()
-                        .filter(sight -> sight.hasSessionWithPrefix(PatroniManager.NAME))
+                        .filter(snapshot -> snapshot.hasSessionWithPrefix(PatroniManager.NAME))
                         .toList();
         if (!patronis.isEmpty() || api.url() != null || api.requiresTls()) {
             return PatroniApiReader.read(patronis.isEmpty() ? primaryFirst : patronis, api);
@@ -125,7 +125,7 @@ public final class ClusterCheck {
             return other.get();
         }
         Optional<RepmgrManager> repmgr =
-                RepmgrReader.detect(visits, own, databases)
+                RepmgrReader.detect(queries, own, databases)
                         .map(reader -> reader.read(primaryFirst.getFirst(), discovery));
         if (repmgr.isPresent() && (other.isEmpty() || !repmgr.get().daemonsStopped())) {
             return repmgr.get();
@@ -134,7 +134,7 @@ public final class ClusterCheck {
             return other.get();
         }
         // If Patroni wrote the configuration, it is stopped or its sessions have another name.
-        return own.stream().anyMatch(sight -> sight.marked("patroni"))
+        return own.stream().anyMatch(snapshot -> snapshot.marked("patroni"))
                 ? PatroniApiReader.read(primaryFirst, api)
                 : new NoManager();
     }

@@ -26,30 +26,30 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
     /**
      * The maximum number of databases to query, because each connection starts a server process.
      */
-    private static final int MOST = 100;
+    private static final int MAX_DATABASES = 100;
 
-    private static final int AT_ONCE = 3;
+    private static final int CONCURRENCY = 3;
 
-    private static final String INSIDE =
+    private static final String CONTENTS_QUERY =
             """
             select (select count(*) from pg_class where relpersistence = 'u' and relkind = 'r') as unlogged,
                    exists (select from pg_extension where extname = 'repmgr') as repmgr\
             """;
 
     /** Queries the primary's databases, and skips the remaining ones after the first timeout. */
-    static Databases of(ReadOnlyQueries visits, ServerSnapshot primary) {
+    static Databases of(ReadOnlyQueries queries, ServerSnapshot primary) {
         SortedMap<String, Long> unlogged = new TreeMap<>();
         List<String> unseen = new ArrayList<>(primary.databases());
         String repmgr = null;
         AtomicBoolean silent = new AtomicBoolean();
         Map<String, Optional<Rows>> answers =
                 ReadOnlyQueries.mapConcurrently(
-                        unseen.stream().limit(MOST).toList(),
-                        AT_ONCE,
+                        unseen.stream().limit(MAX_DATABASES).toList(),
+                        CONCURRENCY,
                         database ->
                                 silent.get()
                                         ? Optional.empty()
-                                        : inside(visits, primary, database, silent));
+                                        : inside(queries, primary, database, silent));
         for (Map.Entry<String, Optional<Rows>> answer : answers.entrySet()) {
             if (answer.getValue().isPresent()) {
                 Rows rows = answer.getValue().get();
@@ -63,12 +63,15 @@ record Databases(SortedMap<String, Long> unlogged, @Nullable String repmgr, List
     }
 
     private static Optional<Rows> inside(
-            ReadOnlyQueries visits, ServerSnapshot primary, String database, AtomicBoolean silent) {
+            ReadOnlyQueries queries,
+            ServerSnapshot primary,
+            String database,
+            AtomicBoolean silent) {
         ReadOnlyQueries.Answer<Rows> answer =
-                visits.queryServer(
+                queries.queryServer(
                         primary.address(),
                         database,
-                        session -> session.query(INSIDE, ReadOnlyQueries.PATIENCE));
+                        session -> session.query(CONTENTS_QUERY, ReadOnlyQueries.TIMEOUT));
         NodeException failure = answer.failure();
         if (failure != null && failure.kind() == NodeException.Kind.SILENT) {
             silent.set(true);

@@ -26,80 +26,87 @@ record DiscoveredCluster(
         List<Server> servers,
         List<ServerSnapshot> others,
         List<Streams.Flow> loose,
-        ServerSnapshots sights) {
+        ServerSnapshots snapshots) {
 
     /**
      * Selects the cluster to which most of the servers belong, and names its servers.
      *
      * @param members the nodes, with the names that the failover manager uses
      */
-    static DiscoveredCluster of(ServerSnapshots sights, List<ClusterSpec.Node> members) {
-        Streams streams = Streams.among(sights);
-        List<ServerSnapshot> own = selectMajorityCluster(sights);
+    static DiscoveredCluster of(ServerSnapshots snapshots, List<ClusterSpec.Node> members) {
+        Streams streams = Streams.among(snapshots);
+        List<ServerSnapshot> own = selectMajorityCluster(snapshots);
         Set<String> taken = new HashSet<>();
         List<Server> servers = new ArrayList<>();
-        for (ServerSnapshot sight : own) {
+        for (ServerSnapshot snapshot : own) {
             String name =
-                    candidateNames(sights, streams, members, sight)
+                    candidateNames(snapshots, streams, members, snapshot)
                             .filter(taken::add)
                             .findFirst()
                             .orElseThrow();
-            Streams.Flow stream = streams.of().get(sight.id());
+            Streams.Flow stream = streams.of().get(snapshot.id());
             List<Streams.Flow> possible =
                     stream == null
                             ? List.of()
-                            : streams.ambiguous().getOrDefault(sight.id(), List.of(stream));
-            servers.add(new Server(name, sight, stream, possible, behind(sights, streams, sight)));
+                            : streams.ambiguous().getOrDefault(snapshot.id(), List.of(stream));
+            servers.add(
+                    new Server(
+                            name,
+                            snapshot,
+                            stream,
+                            possible,
+                            behind(snapshots, streams, snapshot)));
         }
         servers.sort(
-                Comparator.comparing((Server server) -> server.sight().standby())
+                Comparator.comparing((Server server) -> server.snapshot().standby())
                         .thenComparing(Server::name));
         return new DiscoveredCluster(
                 servers,
-                sights.all().stream().filter(sight -> !own.contains(sight)).toList(),
+                snapshots.all().stream().filter(snapshot -> !own.contains(snapshot)).toList(),
                 streams.loose().stream().filter(flow -> own.contains(flow.upstream())).toList(),
-                sights);
+                snapshots);
     }
 
     /**
      * Returns the servers with the most common system identifier. In a tie, the cluster that was
      * specified first wins.
      */
-    static List<ServerSnapshot> selectMajorityCluster(ServerSnapshots sights) {
+    static List<ServerSnapshot> selectMajorityCluster(ServerSnapshots snapshots) {
         Map<String, List<ServerSnapshot>> systems = new LinkedHashMap<>();
-        sights.all()
+        snapshots
+                .all()
                 .forEach(
-                        sight ->
-                                systems.computeIfAbsent(sight.system(), _ -> new ArrayList<>())
-                                        .add(sight));
+                        snapshot ->
+                                systems.computeIfAbsent(snapshot.system(), _ -> new ArrayList<>())
+                                        .add(snapshot));
         return systems.values().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
     }
 
     /** Returns the possible names for a server, best first. The last one is always unique. */
     private static Stream<String> candidateNames(
-            ServerSnapshots sights,
+            ServerSnapshots snapshots,
             Streams streams,
             List<ClusterSpec.Node> members,
-            ServerSnapshot sight) {
-        String streamsAs = uniqueApplicationName(sights, sight);
-        List<NodeAddress> aliases = aliases(sights, streams, sight);
+            ServerSnapshot snapshot) {
+        String streamsAs = uniqueApplicationName(snapshots, snapshot);
+        List<NodeAddress> aliases = aliases(snapshots, streams, snapshot);
         List<String> names = new ArrayList<>();
         for (ClusterSpec.Node member : members) {
             NodeAddress listed = ConnectionString.addressOf(member.host(), member.port());
-            String id = sights.ids().get(listed);
+            String id = snapshots.ids().get(listed);
             if (id == null
                     ? member.name().equals(streamsAs) || aliases.contains(listed)
-                    : id.equals(sight.id())) {
+                    : id.equals(snapshot.id())) {
                 names.add(member.name());
             }
         }
-        NodeAddress address = sight.address();
+        NodeAddress address = snapshot.address();
         boolean socket = UnixSockets.isDirectory(address.host());
         boolean numeric =
                 ServerAddress.isIpLiteral(address.host())
                         && address.node().contains(address.host());
         if ((socket || numeric)
-                && !List.of("", "walreceiver", sight.clusterName()).contains(streamsAs)) {
+                && !List.of("", "walreceiver", snapshot.clusterName()).contains(streamsAs)) {
             names.add(streamsAs);
         }
         if (socket) {
@@ -115,14 +122,15 @@ record DiscoveredCluster(
      * Returns a standby's {@code application_name}, or an empty string if another standby uses it
      * too.
      */
-    private static String uniqueApplicationName(ServerSnapshots sights, ServerSnapshot sight) {
-        String name = sight.upstreamApplicationName();
+    private static String uniqueApplicationName(
+            ServerSnapshots snapshots, ServerSnapshot snapshot) {
+        String name = snapshot.upstreamApplicationName();
         long receivers =
-                sights.all().stream()
+                snapshots.all().stream()
                         .filter(one -> one.upstreamApplicationName().equals(name))
                         .count();
         long senders =
-                sights.all().stream()
+                snapshots.all().stream()
                         .flatMap(one -> one.senders().stream())
                         .filter(sender -> sender.standby() && sender.name().equals(name))
                         .count();
@@ -131,12 +139,12 @@ record DiscoveredCluster(
 
     /** Returns the addresses that standbys use to stream from the given server. */
     private static List<NodeAddress> aliases(
-            ServerSnapshots sights, Streams streams, ServerSnapshot sight) {
+            ServerSnapshots snapshots, Streams streams, ServerSnapshot snapshot) {
         List<NodeAddress> aliases = new ArrayList<>();
-        for (ServerSnapshot standby : sights.all()) {
+        for (ServerSnapshot standby : snapshots.all()) {
             Streams.Flow flow = streams.of().get(standby.id());
             ServerSnapshot.Receiver receiver = standby.receiver();
-            if (flow != null && receiver != null && flow.upstream().id().equals(sight.id())) {
+            if (flow != null && receiver != null && flow.upstream().id().equals(snapshot.id())) {
                 aliases.add(ConnectionString.addressOf(receiver.host(), receiver.port()));
             }
         }
@@ -144,9 +152,9 @@ record DiscoveredCluster(
     }
 
     private static @Nullable Long behind(
-            ServerSnapshots sights, Streams streams, ServerSnapshot sight) {
+            ServerSnapshots snapshots, Streams streams, ServerSnapshot snapshot) {
         long behind = 0;
-        ServerSnapshot at = sight;
+        ServerSnapshot at = snapshot;
         // Limit the hops, because standbys may stream from each other in a cycle.
         for (int hops = 0; at.standby(); hops++) {
             Streams.Flow flow = streams.of().get(at.id());
@@ -155,7 +163,7 @@ record DiscoveredCluster(
             }
             behind +=
                     streams.ambiguous().containsKey(at.id())
-                            ? Math.max(0, flow.upstream().position() - sights.positions().of(at))
+                            ? Math.max(0, flow.upstream().position() - snapshots.positions().of(at))
                             : flow.sender().behind();
             at = flow.upstream();
         }
@@ -169,16 +177,16 @@ record DiscoveredCluster(
 
     /** Returns the servers that are not in recovery. A healthy cluster has exactly one. */
     List<Server> primaries() {
-        return servers.stream().filter(server -> !server.sight().standby()).toList();
+        return servers.stream().filter(server -> !server.snapshot().standby()).toList();
     }
 
     List<Server> standbys() {
-        return servers.stream().filter(server -> server.sight().standby()).toList();
+        return servers.stream().filter(server -> server.snapshot().standby()).toList();
     }
 
-    String name(ServerSnapshot sight) {
+    String name(ServerSnapshot snapshot) {
         return servers.stream()
-                .filter(server -> server.sight().id().equals(sight.id()))
+                .filter(server -> server.snapshot().id().equals(snapshot.id()))
                 .findFirst()
                 .orElseThrow()
                 .name();
@@ -190,7 +198,7 @@ record DiscoveredCluster(
      */
     String host(Server server) {
         Streams.Flow own = server.stream();
-        String reached = server.sight().address().host();
+        String reached = server.snapshot().address().host();
         return Stream.of(
                         Stream.of(reached),
                         Stream.ofNullable(own == null ? null : own.sender().address()),
@@ -216,10 +224,10 @@ record DiscoveredCluster(
 
     private static @Nullable String calls(Server standby, Server upstream) {
         Streams.Flow flow = standby.stream();
-        ServerSnapshot.Receiver receiver = standby.sight().receiver();
+        ServerSnapshot.Receiver receiver = standby.snapshot().receiver();
         return flow != null
                         && receiver != null
-                        && flow.upstream().id().equals(upstream.sight().id())
+                        && flow.upstream().id().equals(upstream.snapshot().id())
                 ? receiver.host()
                 : null;
     }

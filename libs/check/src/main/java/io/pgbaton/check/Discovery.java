@@ -22,9 +22,9 @@ final class Discovery {
      * The maximum number of addresses to try. No cluster has more, even counting each server's
      * aliases.
      */
-    private static final int MOST = 128;
+    private static final int MAX_ADDRESSES = 128;
 
-    private final ReadOnlyQueries visits;
+    private final ReadOnlyQueries queries;
     private final Map<String, ServerSnapshot> seen = new LinkedHashMap<>();
     private final Map<NodeAddress, String> ids = new HashMap<>();
     private final Map<NodeAddress, String> unreached = new LinkedHashMap<>();
@@ -34,8 +34,8 @@ final class Discovery {
     /** The cluster's system identifier; null until one of the specified servers has responded. */
     private @Nullable String system;
 
-    Discovery(ReadOnlyQueries visits) {
-        this.visits = visits;
+    Discovery(ReadOnlyQueries queries) {
+        this.queries = queries;
     }
 
     /** Continues the discovery from the given addresses, and returns all servers found so far. */
@@ -45,9 +45,9 @@ final class Discovery {
                 next = unasked(leads())) {
             ReadOnlyQueries.mapConcurrently(
                             next,
-                            MOST,
+                            MAX_ADDRESSES,
                             address ->
-                                    visits.queryServer(
+                                    queries.queryServer(
                                             address,
                                             session -> ServerSnapshotReader.read(address, session)))
                     .forEach(this::note);
@@ -64,18 +64,18 @@ final class Discovery {
     }
 
     private void note(NodeAddress address, ReadOnlyQueries.Answer<ServerSnapshot> answer) {
-        ServerSnapshot sight = answer.value();
-        if (sight == null) {
+        ServerSnapshot snapshot = answer.value();
+        if (snapshot == null) {
             unreached.put(address, answer.cause());
             passwordRefused |= answer.passwordRefused();
             if (answer.rejected()) {
                 rejected.add(address);
             }
-        } else if (system != null && !system.equals(sight.system())) {
+        } else if (system != null && !system.equals(snapshot.system())) {
             unreached.put(address, "the server at that address belongs to another cluster");
         } else {
-            ids.put(address, sight.id());
-            seen.putIfAbsent(sight.id(), sight);
+            ids.put(address, snapshot.id());
+            seen.putIfAbsent(snapshot.id(), snapshot);
         }
     }
 
@@ -83,16 +83,16 @@ final class Discovery {
         return addresses
                 .filter(address -> !ids.containsKey(address) && !unreached.containsKey(address))
                 .distinct()
-                .limit(MOST - ids.size() - unreached.size())
+                .limit(MAX_ADDRESSES - ids.size() - unreached.size())
                 .toList();
     }
 
     private Stream<NodeAddress> leads() {
         List<NodeAddress> leads = new ArrayList<>();
-        for (ServerSnapshot sight : seen.values()) {
-            ServerSnapshot.Receiver receiver = sight.receiver();
-            if (receiver != null && sight.system().equals(system)) {
-                leads.addAll(ServerSnapshots.upstreams(sight, receiver));
+        for (ServerSnapshot snapshot : seen.values()) {
+            ServerSnapshot.Receiver receiver = snapshot.receiver();
+            if (receiver != null && snapshot.system().equals(system)) {
+                leads.addAll(ServerSnapshots.upstreams(snapshot, receiver));
             }
         }
         Streams streams = Streams.among(sights());

@@ -59,9 +59,9 @@ public record Draft(@Nullable String text, List<String> next) {
      * @param name the cluster's name; if null, Patroni's scope is used if it makes a valid name, or
      *     else {@code main}
      */
-    static Draft of(DiscoveredCluster lineup, FailoverManager lead, @Nullable String name) {
-        String scope = lead.scope();
-        List<String> next = next(lineup, lead);
+    static Draft of(DiscoveredCluster discovered, FailoverManager manager, @Nullable String name) {
+        String scope = manager.scope();
+        List<String> next = next(discovered, manager);
         String own =
                 scope == null ? "" : scope.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         String text =
@@ -74,7 +74,7 @@ public record Draft(@Nullable String text, List<String> next) {
                                         name,
                                         own.matches("[a-z0-9](.{0,61}[a-z0-9])?") ? own : "main")),
                         scope == null
-                                ? STREAMING.formatted(nodes(lineup, lead), MONITOR)
+                                ? STREAMING.formatted(nodes(discovered, manager), MONITOR)
                                 : PATRONI.formatted(Json.write(scope), MONITOR));
         try {
             ClusterSpecReader.read(text, "it");
@@ -89,23 +89,23 @@ public record Draft(@Nullable String text, List<String> next) {
         }
     }
 
-    private static List<String> next(DiscoveredCluster lineup, FailoverManager lead) {
+    private static List<String> next(DiscoveredCluster discovered, FailoverManager manager) {
         List<String> next = new ArrayList<>();
         int oldest =
-                lineup.servers().stream()
-                        .mapToInt(server -> server.sight().major())
+                discovered.servers().stream()
+                        .mapToInt(server -> server.snapshot().major())
                         .min()
                         .orElseThrow();
         if (oldest < ServerVersion.OLDEST_MAJOR) {
             next.add(
                     "Upgrade first: pgbaton manages PostgreSQL %d or later, but this cluster runs %d."
                             .formatted(ServerVersion.OLDEST_MAJOR, oldest));
-        } else if (lead.scope() == null) {
-            lineup.servers().stream()
+        } else if (manager.scope() == null) {
+            discovered.servers().stream()
                     .flatMap(
                             server ->
                                     server
-                                            .sight()
+                                            .snapshot()
                                             .fitness()
                                             .settings()
                                             .version()
@@ -118,29 +118,31 @@ public record Draft(@Nullable String text, List<String> next) {
                                             "Update first: pgbaton needs PostgreSQL %s or a later minor release."
                                                     .formatted(fix)));
         }
-        if (lead.scope() != null) {
+        if (manager.scope() != null) {
             next.add("Create the monitor role, and add your pools: see docs/operate/patroni.md.");
         } else {
-            lineup.servers()
+            discovered
+                    .servers()
                     .getFirst()
-                    .sight()
+                    .snapshot()
                     .fitness()
                     .settings()
                     .version()
                     .limitations()
                     .forEach(limitation -> next.add("Note that " + limitation + "."));
-            if (lead.name() != null) {
+            if (manager.name() != null) {
                 next.add(
                         "Only one failover manager may manage a cluster, and %s currently manages this one."
-                                .formatted(lead.name()));
+                                .formatted(manager.name()));
             }
-            lineup.loose()
+            discovered
+                    .loose()
                     .forEach(
                             flow ->
                                     next.add(
                                             "Add the standby %s, which could not be queried."
                                                     .formatted(flow.sender().description())));
-            if (lineup.servers().size() == 2) {
+            if (discovered.servers().size() == 2) {
                 next.add(
                         "Add a third node: with only two, commits block while either one is down.");
             }
@@ -151,19 +153,19 @@ public record Draft(@Nullable String text, List<String> next) {
         return next;
     }
 
-    private static String nodes(DiscoveredCluster lineup, FailoverManager lead) {
+    private static String nodes(DiscoveredCluster discovered, FailoverManager manager) {
         StringBuilder nodes = new StringBuilder();
-        for (Server server : lineup.servers()) {
-            ServerSnapshot sight = server.sight();
-            String host = lineup.host(server);
-            boolean asReached = host.equals(sight.address().host());
+        for (Server server : discovered.servers()) {
+            ServerSnapshot snapshot = server.snapshot();
+            String host = discovered.host(server);
+            boolean asReached = host.equals(snapshot.address().host());
             String name =
-                    asReached || !server.name().equals(sight.address().node())
+                    asReached || !server.name().equals(snapshot.address().node())
                             ? server.name()
                             : host;
             boolean never =
-                    sight.delayed()
-                            || lead.members().stream()
+                    snapshot.delayed()
+                            || manager.members().stream()
                                     .anyMatch(
                                             member ->
                                                     member.name().equals(server.name())
@@ -176,7 +178,7 @@ public record Draft(@Nullable String text, List<String> next) {
                                                     .replaceFirst("^[._-]+", "")
                                                     .replaceFirst("^(.{42}).*", "$1")),
                                     Json.write(host),
-                                    asReached ? sight.address().port() : sight.port(),
+                                    asReached ? snapshot.address().port() : snapshot.port(),
                                     never ? ", promotable: false" : ""));
         }
         return nodes.toString();

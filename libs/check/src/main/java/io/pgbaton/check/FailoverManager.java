@@ -21,7 +21,7 @@ interface FailoverManager {
      * @param notes collects the manager's problems, and what could not be determined about it
      */
     Claim wouldFailOver(
-            DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes);
+            DiscoveredCluster discovered, List<Server> allowed, ClusterSpec spec, Notes notes);
 
     /**
      * Returns the nodes that this failover manager, such as Patroni or repmgr, knows as members.
@@ -52,13 +52,14 @@ interface FailoverManager {
      * Returns the reason why clients could not write to the standby after its promotion, if there
      * is one.
      */
-    default Optional<WriteBlocker> findWriteBlocker(Server heir, DiscoveredCluster lineup) {
-        return WriteBlocker.ofOwnSettings(heir, lineup, _ -> true);
+    default Optional<WriteBlocker> findWriteBlocker(
+            Server successor, DiscoveredCluster discovered) {
+        return WriteBlocker.ofOwnSettings(successor, discovered, _ -> true);
     }
 
     /** Returns advice on enabling synchronous replication without making a failover impossible. */
-    default String synchronousRemedy(DiscoveredCluster lineup) {
-        return lineup.standbys().size() + lineup.loose().size() < 2
+    default String synchronousRemedy(DiscoveredCluster discovered) {
+        return discovered.standbys().size() + discovered.loose().size() < 2
                 ? "add a second standby before enabling synchronous replication, because with only one, commits hang whenever it is down or promoted; or accept the risk of data loss"
                 : "set synchronous_standby_names = 'ANY 1 (...)' on every node, listing the other nodes, or accept the risk of data loss";
     }
@@ -74,10 +75,10 @@ interface FailoverManager {
     }
 
     /** Lists the standbys that the manager would not promote, each with the reason. */
-    default String describeExcluded(DiscoveredCluster lineup) {
+    default String describeExcluded(DiscoveredCluster discovered) {
         return String.join(
                 "; ",
-                lineup.standbys().stream()
+                discovered.standbys().stream()
                         .flatMap(
                                 one ->
                                         exclusionReason(one)

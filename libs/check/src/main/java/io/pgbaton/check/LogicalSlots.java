@@ -27,7 +27,7 @@ record LogicalSlots(
 
     /** Records a finding if the consumers of the primary's failover slots wait for no standby. */
     static void noteUnprotected(Server primary, Notes notes) {
-        LogicalSlots slots = primary.sight().logicalSlots();
+        LogicalSlots slots = primary.snapshot().logicalSlots();
         if (!slots.failover().isEmpty() && !slots.waitsForStandbys()) {
             notes.add(
                     ReadinessFinding.weak(
@@ -45,29 +45,34 @@ record LogicalSlots(
      * each cause.
      */
     static void noteMissing(
-            ServerSnapshot primary, Server heir, FailoverManager lead, Notes notes) {
+            ServerSnapshot primary, Server successor, FailoverManager manager, Notes notes) {
         Map<String, List<String>> byRemedy =
                 primary.logicalSlots().names().stream()
-                        .filter(slot -> !heir.sight().logicalSlots().names().contains(slot))
+                        .filter(slot -> !successor.snapshot().logicalSlots().names().contains(slot))
                         .sorted()
                         .collect(
                                 Collectors.groupingBy(
-                                        slot -> remedy(slot, primary, heir.sight(), lead),
+                                        slot ->
+                                                remedy(
+                                                        slot,
+                                                        primary,
+                                                        successor.snapshot(),
+                                                        manager),
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         byRemedy.forEach(
                 (remedy, slots) ->
                         notes.add(
                                 ReadinessFinding.weak(
-                                        heir.name(),
+                                        successor.name(),
                                         "lacks the logical slot %s, whose consumer would miss changes after a failover: %s"
                                                 .formatted(Words.list(slots, "and"), remedy))));
     }
 
     private static String remedy(
-            String slot, ServerSnapshot primary, ServerSnapshot standby, FailoverManager lead) {
+            String slot, ServerSnapshot primary, ServerSnapshot standby, FailoverManager manager) {
         if (!primary.logicalSlots().failover().contains(slot)) {
-            if (lead.scope() != null) {
+            if (manager.scope() != null) {
                 return "list it under slots in Patroni's configuration; if it is there already, see Patroni's log";
             }
             return primary.major() < 17

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Loss {
 
-    private final DiscoveredCluster lineup;
+    private final DiscoveredCluster discovered;
     private final ServerSnapshot primary;
     private final String name;
-    private final FailoverManager lead;
+    private final FailoverManager manager;
     private final Notes notes;
 
-    Loss(DiscoveredCluster lineup, Server primary, FailoverManager lead, Notes notes) {
-        this.lead = lead;
-        this.lineup = lineup;
-        this.primary = primary.sight();
+    Loss(DiscoveredCluster discovered, Server primary, FailoverManager manager, Notes notes) {
+        this.manager = manager;
+        this.discovered = discovered;
+        this.primary = primary.snapshot();
         this.name = primary.name();
         this.notes = notes;
     }
@@ -33,9 +33,9 @@ final class Loss {
     /**
      * Returns whether a failover could lose confirmed commits, and records the related findings.
      *
-     * @param heirs the standbys of which one would be promoted
+     * @param successors the standbys of which one would be promoted
      */
-    Claim of(List<Server> heirs, Databases databases) {
+    Claim of(List<Server> successors, Databases databases) {
         List<ServerSnapshot.Sender> acknowledging =
                 primary.senders().stream().filter(ServerSnapshot.Sender::acknowledges).toList();
         List<String> away =
@@ -49,14 +49,14 @@ final class Loss {
                                         .toList());
         waiting(acknowledging.size(), away);
         unlogged(databases);
-        if (heirs.isEmpty()) {
-            return lineup.loose().isEmpty()
+        if (successors.isEmpty()) {
+            return discovered.loose().isEmpty()
                     ? Claim.yes(
                             "Any data that is not in a backup, a WAL archive or another copy would be lost.")
                     : Claim.unknown("What could be lost is unknown.");
         }
         if (primary.commits().commitsAsynchronously()) {
-            return asynchronous(heirs);
+            return asynchronous(successors);
         }
         if (primary.commits().level() == null) {
             return unknown(
@@ -64,22 +64,22 @@ final class Loss {
         }
         List<ServerSnapshot.Sender> others =
                 acknowledging.stream()
-                        .filter(sender -> !streamsToCandidate(sender, heirs))
+                        .filter(sender -> !streamsToCandidate(sender, successors))
                         .toList();
         // Each commit is on needed() standbys. It is certain to be on a promotion candidate only
         // if there are fewer other synchronous standbys than that.
         if (others.size() >= primary.commits().names().needed()) {
-            return elsewhere(others, heirs);
+            return elsewhere(others, successors);
         }
         List<Server> holders =
-                heirs.stream()
+                successors.stream()
                         .filter(
-                                heir ->
+                                successor ->
                                         acknowledging.stream()
                                                 .filter(sender -> !others.contains(sender))
                                                 .anyMatch(
                                                         sender ->
-                                                                heir.mayStreamFrom(
+                                                                successor.mayStreamFrom(
                                                                         primary, sender)))
                         .toList();
         // An older commit may be only on a standby that was synchronous then.
@@ -87,24 +87,24 @@ final class Loss {
             return unknown(
                     "the synchronous standbys do not have all of the primary's WAL: check again once they have caught up");
         }
-        return synchronous(holders, heirs, databases);
+        return synchronous(holders, successors, databases);
     }
 
     /**
      * Returns whether the WAL sender is known to stream to one of the promotion candidates, even if
      * it is unclear to which.
      */
-    private boolean streamsToCandidate(ServerSnapshot.Sender sender, List<Server> heirs) {
+    private boolean streamsToCandidate(ServerSnapshot.Sender sender, List<Server> successors) {
         List<Server> owners = owners(sender);
         return !owners.isEmpty()
-                && heirs.containsAll(owners)
+                && successors.containsAll(owners)
                 && (!isAmbiguous(sender)
-                        || lineup.loose().stream()
+                        || discovered.loose().stream()
                                 .noneMatch(flow -> flow.sender().name().equals(sender.name())));
     }
 
     private List<Server> owners(ServerSnapshot.Sender sender) {
-        return lineup.standbys().stream()
+        return discovered.standbys().stream()
                 .filter(one -> one.mayStreamFrom(primary, sender))
                 .toList();
     }
@@ -118,7 +118,7 @@ final class Loss {
      * read earlier.
      */
     private boolean isCurrent(Server standby) {
-        return lineup.sights().positions().of(standby.sight()) >= primary.position();
+        return discovered.snapshots().positions().of(standby.snapshot()) >= primary.position();
     }
 
     private void waiting(int acknowledging, List<String> away) {
@@ -134,7 +134,7 @@ final class Loss {
                                             Words.count(needed, "standby"),
                                             acknowledging,
                                             missing,
-                                            lead.voterRemedy())));
+                                            manager.voterRemedy())));
         }
     }
 
@@ -164,21 +164,21 @@ final class Loss {
         }
     }
 
-    private Claim asynchronous(List<Server> heirs) {
+    private Claim asynchronous(List<Server> successors) {
         boolean unnamed = primary.commits().names().needed() == 0;
         if (unnamed) {
             notes.addDataLoss(
                     ReadinessFinding.weak(
                             name,
                             "confirms commits before any standby has them, so a failover can lose them: "
-                                    + lead.synchronousRemedy(lineup)));
+                                    + manager.synchronousRemedy(discovered)));
         }
         return Claim.yes(
                 "The last confirmed commits could be lost, since %s waits for no standby%s."
-                        .formatted(name, lacks(heirs)));
+                        .formatted(name, lacks(successors)));
     }
 
-    private Claim elsewhere(List<ServerSnapshot.Sender> others, List<Server> heirs) {
+    private Claim elsewhere(List<ServerSnapshot.Sender> others, List<Server> successors) {
         String who =
                 Words.list(others.stream().map(ServerSnapshot.Sender::description).toList(), "and");
         if (others.stream().anyMatch(this::isAmbiguous)) {
@@ -191,7 +191,7 @@ final class Loss {
                                             .orElseThrow()
                                             .name()));
         }
-        if (lineup.loose().stream().anyMatch(flow -> others.contains(flow.sender()))) {
+        if (discovered.loose().stream().anyMatch(flow -> others.contains(flow.sender()))) {
             return unknown(
                     "commits are confirmed by %s, which could not be queried".formatted(who));
         }
@@ -199,13 +199,13 @@ final class Loss {
                 ReadinessFinding.weak(
                         name,
                         "confirms commits that are only on %s, which would not take over: make that standby fit to take over, or %s"
-                                .formatted(who, lead.voterRemedy())));
+                                .formatted(who, manager.voterRemedy())));
         return Claim.yes(
                 "The last confirmed commits could be lost, since %s does not wait for a standby that would take over%s."
-                        .formatted(name, lacks(heirs)));
+                        .formatted(name, lacks(successors)));
     }
 
-    private Claim synchronous(List<Server> holders, List<Server> heirs, Databases databases) {
+    private Claim synchronous(List<Server> holders, List<Server> successors, Databases databases) {
         long acknowledging =
                 primary.senders().stream().filter(ServerSnapshot.Sender::acknowledges).count();
         boolean eachHasAll =
@@ -216,7 +216,7 @@ final class Loss {
             condition =
                     ", if whichever of %s has the most WAL is promoted"
                             .formatted(Words.list(Words.names(holders), "and"));
-        } else if (holders.size() < heirs.size()) {
+        } else if (holders.size() < successors.size()) {
             condition = ", if %s is promoted".formatted(Words.list(Words.names(holders), "or"));
         }
         List<String> but = new ArrayList<>();
@@ -253,8 +253,8 @@ final class Loss {
         return Claim.unknown("Whether confirmed commits could be lost is unknown.");
     }
 
-    private static String lacks(List<Server> heirs) {
-        Long least = least(heirs);
+    private static String lacks(List<Server> successors) {
+        Long least = least(successors);
         return least == null
                 ? "; the amount is unknown"
                 : ": currently %s of changes, with no upper limit under load"

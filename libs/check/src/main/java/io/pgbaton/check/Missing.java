@@ -21,61 +21,65 @@ final class Missing {
      * @param named the servers listed in the connection string
      */
     static void recordFindings(
-            DiscoveredCluster lineup, FailoverManager lead, List<NodeAddress> named, Notes notes) {
-        ServerSnapshots sights = lineup.sights();
-        Set<String> told = new HashSet<>();
+            DiscoveredCluster discovered,
+            FailoverManager manager,
+            List<NodeAddress> named,
+            Notes notes) {
+        ServerSnapshots snapshots = discovered.snapshots();
+        Set<String> reported = new HashSet<>();
         for (NodeAddress address : named) {
-            String why = sights.unreached().get(address);
+            String why = snapshots.unreached().get(address);
             if (why != null) {
-                told.add(address.host());
+                reported.add(address.host());
                 notes.unknown(
                         address.node(),
                         "the state of this server, because it could not be queried: " + why);
             }
         }
-        List<String> present = Words.names(lineup.servers());
-        for (ClusterSpec.Node member : lead.members()) {
+        List<String> present = Words.names(discovered.servers());
+        for (ClusterSpec.Node member : manager.members()) {
             NodeAddress address = ConnectionString.addressOf(member.host(), member.port());
-            String why = sights.unreached().get(address);
+            String why = snapshots.unreached().get(address);
             if (why != null && !present.contains(member.name()) && !named.contains(address)) {
-                told.add(member.host());
+                reported.add(member.host());
                 notes.unknown(
                         member.name(),
                         "the state of this server, because it could not be queried at %s: %s"
                                 .formatted(address.node(), why));
             }
         }
-        for (Streams.Flow flow : lineup.loose()) {
-            if (!told.contains(flow.sender().address())) {
-                notes.unknown(ReadinessFinding.CLUSTER, loose(lineup, flow));
+        for (Streams.Flow flow : discovered.loose()) {
+            if (!reported.contains(flow.sender().address())) {
+                notes.unknown(ReadinessFinding.CLUSTER, loose(discovered, flow));
             }
         }
-        lineup.others()
+        discovered
+                .others()
                 .forEach(
                         other ->
                                 notes.add(
                                         ReadinessFinding.weak(
                                                 other.address().node(),
                                                 "belongs to another cluster, and was ignored: correct the host list, or check it separately")));
-        lineup.primaries().forEach(primary -> reportInactiveSlots(primary, lineup, notes));
+        discovered.primaries().forEach(primary -> reportInactiveSlots(primary, discovered, notes));
     }
 
-    private static String loose(DiscoveredCluster lineup, Streams.Flow flow) {
-        ServerSnapshots sights = lineup.sights();
+    private static String loose(DiscoveredCluster discovered, Streams.Flow flow) {
+        ServerSnapshots snapshots = discovered.snapshots();
         List<NodeAddress> guesses =
                 ServerSnapshots.possibleStandbyAddresses(flow.upstream(), flow.sender());
         NodeAddress tried =
                 guesses.stream()
-                        .filter(sights.rejected()::contains)
+                        .filter(snapshots.rejected()::contains)
                         .findFirst()
                         .orElse(guesses.getFirst());
         return "whether the standby %s could take over; it streams from %s, but could not be queried at %s (%s): %s"
                 .formatted(
                         flow.sender().description(),
-                        lineup.name(flow.upstream()),
+                        discovered.name(flow.upstream()),
                         tried.node(),
-                        sights.unreached().getOrDefault(tried, "another server responds there"),
-                        sights.rejected().contains(tried)
+                        snapshots.unreached().getOrDefault(tried, "another server responds there"),
+                        snapshots.rejected().contains(tried)
                                 ? "fix that login (the password comes from -W, PGPASSWORD or ~/.pgpass), or add the standby's correct name and port to the host list"
                                 : "add its address and port to the host list");
     }
@@ -84,20 +88,21 @@ final class Missing {
      * Reports the primary's inactive physical slots, which are the only sign of a standby that is
      * down.
      */
-    private static void reportInactiveSlots(Server primary, DiscoveredCluster lineup, Notes notes) {
+    private static void reportInactiveSlots(
+            Server primary, DiscoveredCluster discovered, Notes notes) {
         // Patroni also keeps a slot on the primary for a standby that streams from another
         // standby.
         List<String> present =
-                lineup.standbys().stream()
+                discovered.standbys().stream()
                         .map(standby -> SlotNames.suffix(standby.name()))
                         .toList();
-        ServerSnapshot sight = primary.sight();
+        ServerSnapshot snapshot = primary.snapshot();
         List<String> slots =
-                sight.fitness().wal().slots().stream()
+                snapshot.fitness().wal().slots().stream()
                         .filter(
                                 slot ->
                                         !slot.active()
-                                                && !sight.logicalSlots()
+                                                && !snapshot.logicalSlots()
                                                         .names()
                                                         .contains(slot.name()))
                         .map(WalRetention.Slot::name)

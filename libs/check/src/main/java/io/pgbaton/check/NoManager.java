@@ -15,7 +15,7 @@ record NoManager() implements FailoverManager {
 
     @Override
     public Claim wouldFailOver(
-            DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
+            DiscoveredCluster discovered, List<Server> allowed, ClusterSpec spec, Notes notes) {
         notes.add(
                 ReadinessFinding.weak(
                         ReadinessFinding.CLUSTER,

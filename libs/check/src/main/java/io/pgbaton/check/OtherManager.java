@@ -27,41 +27,44 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
                     managing(
                             "pgbaton",
                             "run pgbaton status",
-                            sight ->
-                                    sight.hasSessionWithPrefix(ControlSession.APPLICATION_NAME)
-                                            || sight.hasReplicationMatching("pgbaton_[0-9]+_.+")),
+                            snapshot ->
+                                    snapshot.hasSessionWithPrefix(ControlSession.APPLICATION_NAME)
+                                            || snapshot.hasReplicationMatching(
+                                                    "pgbaton_[0-9]+_.+")),
                     managing(
                             "pg_auto_failover",
                             "run pg_autoctl show state",
-                            sight ->
-                                    sight.hasReplicationMatching("pgautofailover_.+")
-                                            || sight.hasSessionWithPrefix("pgautofailover")
-                                            || sight.marked("pgautofailover")),
+                            snapshot ->
+                                    snapshot.hasReplicationMatching("pgautofailover_.+")
+                                            || snapshot.hasSessionWithPrefix("pgautofailover")
+                                            || snapshot.marked("pgautofailover")),
                     managing(
                             "CloudNativePG",
                             "run kubectl cnpg status",
-                            sight ->
-                                    sight.marked("cnpg")
-                                            || sight.hasReplicationMatching("_cnpg_.+")),
+                            snapshot ->
+                                    snapshot.marked("cnpg")
+                                            || snapshot.hasReplicationMatching("_cnpg_.+")),
                     managing(
                             "Stolon",
                             "run stolonctl status",
-                            sight -> sight.hasReplicationMatching("stolon_.+")),
+                            snapshot -> snapshot.hasReplicationMatching("stolon_.+")),
                     managing(
                             "a cloud provider",
                             "see its console",
-                            sight -> sight.marked("rds", "cloudsql", "alloydb", "azure", "aiven")),
+                            snapshot ->
+                                    snapshot.marked(
+                                            "rds", "cloudsql", "alloydb", "azure", "aiven")),
                     promoting(
                             "EDB Failover Manager",
                             "run efm cluster-status",
-                            sight -> sight.hasSessionWithPrefix("efm-")),
+                            snapshot -> snapshot.hasSessionWithPrefix("efm-")),
                     promoting(
                             "pgpool-II",
                             "see failover_command in pgpool.conf",
-                            sight ->
-                                    sight.hasSessionWithPrefix("sr_check_worker")
-                                            || sight.hasSessionWithPrefix("health_check")
-                                            || sight.marked("pgpool_recovery")));
+                            snapshot ->
+                                    snapshot.hasSessionWithPrefix("sr_check_worker")
+                                            || snapshot.hasSessionWithPrefix("health_check")
+                                            || snapshot.marked("pgpool_recovery")));
 
     private static Signature managing(String name, String how, Predicate<ServerSnapshot> trace) {
         return new Signature(new OtherManager(name, how, false), trace);
@@ -71,9 +74,9 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
         return new Signature(new OtherManager(name, how, true), trace);
     }
 
-    static Optional<OtherManager> among(List<ServerSnapshot> sights) {
+    static Optional<OtherManager> among(List<ServerSnapshot> snapshots) {
         return SIGNATURES.stream()
-                .filter(signature -> sights.stream().anyMatch(signature.trace()))
+                .filter(signature -> snapshots.stream().anyMatch(signature.trace()))
                 .map(Signature::manager)
                 .findFirst();
     }
@@ -84,9 +87,9 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
     }
 
     @Override
-    public Optional<WriteBlocker> findWriteBlocker(Server heir, DiscoveredCluster lineup) {
+    public Optional<WriteBlocker> findWriteBlocker(Server successor, DiscoveredCluster discovered) {
         return FailoverManager.super
-                .findWriteBlocker(heir, lineup)
+                .findWriteBlocker(successor, discovered)
                 .filter(_ -> leavesSettings)
                 .map(
                         blocker ->
@@ -98,9 +101,9 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
     }
 
     @Override
-    public String synchronousRemedy(DiscoveredCluster lineup) {
+    public String synchronousRemedy(DiscoveredCluster discovered) {
         return leavesSettings
-                ? FailoverManager.super.synchronousRemedy(lineup)
+                ? FailoverManager.super.synchronousRemedy(discovered)
                 : "enable synchronous replication in the settings of %s, or accept the risk of data loss"
                         .formatted(name);
     }
@@ -114,7 +117,7 @@ record OtherManager(String name, String how, boolean leavesSettings) implements 
 
     @Override
     public Claim wouldFailOver(
-            DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
+            DiscoveredCluster discovered, List<Server> allowed, ClusterSpec spec, Notes notes) {
         notes.unknown(
                 ReadinessFinding.CLUSTER,
                 "whether %s would fail over now: %s".formatted(name, how));

@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
 /** Reads the cluster's state from Patroni's REST API, with GET requests only. */
 final class PatroniApiReader {
 
-    private static final int USUAL_PORT = 8008;
+    private static final int DEFAULT_PORT = 8008;
 
     /**
      * The default of {@code ttl}, from Patroni's manual ("Dynamic Configuration Settings"), like
      * the default lag below.
      */
-    private static final long USUAL_TTL = 30;
+    private static final long DEFAULT_TTL = 30;
 
-    private static final long USUAL_LAG = 1 << 20;
+    private static final long DEFAULT_LAG = 1 << 20;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * The result of the first request to an API address.
@@ -61,21 +61,24 @@ final class PatroniApiReader {
     /**
      * Finds Patroni's API and reads the cluster's state from it.
      *
-     * @param sights the servers that Patroni may be running; at least one, and the primary first,
-     *     because a standby cluster has its own Patroni
+     * @param snapshots the servers that Patroni may be running; at least one, and the primary
+     *     first, because a standby cluster has its own Patroni
      */
-    static PatroniManager read(List<ServerSnapshot> sights, PatroniAccess access) {
+    static PatroniManager read(List<ServerSnapshot> snapshots, PatroniAccess access) {
         String scheme = access.requiresTls() ? "https" : "http";
         List<ServerAddress> apis =
                 access.url() != null
                         ? List.of(access.url())
-                        : sights.stream()
+                        : snapshots.stream()
                                 .flatMap(PatroniApiReader::hosts)
                                 .distinct()
-                                .map(host -> new ServerAddress(scheme, null, host, USUAL_PORT, ""))
+                                .map(
+                                        host ->
+                                                new ServerAddress(
+                                                        scheme, null, host, DEFAULT_PORT, ""))
                                 .toList();
-        try (BoundedHttp http = new BoundedHttp(access.tls().context(), PATIENCE)) {
-            return new PatroniApiReader(http, access, sights.getFirst()).queryCluster(apis);
+        try (BoundedHttp http = new BoundedHttp(access.tls().context(), TIMEOUT)) {
+            return new PatroniApiReader(http, access, snapshots.getFirst()).queryCluster(apis);
         }
     }
 
@@ -83,13 +86,13 @@ final class PatroniApiReader {
      * Returns the hosts on which to try the API. For a server reached by Unix socket these include
      * its standbys, because its own address is unknown and the API may not listen on loopback.
      */
-    private static Stream<String> hosts(ServerSnapshot sight) {
-        if (!UnixSockets.isDirectory(sight.address().host())) {
-            return Stream.of(sight.address().host());
+    private static Stream<String> hosts(ServerSnapshot snapshot) {
+        if (!UnixSockets.isDirectory(snapshot.address().host())) {
+            return Stream.of(snapshot.address().host());
         }
         return Stream.concat(
                 Stream.of("localhost"),
-                sight.senders().stream()
+                snapshot.senders().stream()
                         .filter(ServerSnapshot.Sender::standby)
                         .flatMap(sender -> Stream.ofNullable(sender.address())));
     }
@@ -121,8 +124,8 @@ final class PatroniApiReader {
                     state,
                     queryMembers(state),
                     Map.copyOf(guarded),
-                    config.path("ttl").asLong(USUAL_TTL),
-                    config.path("maximum_lag_on_failover").asLong(USUAL_LAG));
+                    config.path("ttl").asLong(DEFAULT_TTL),
+                    config.path("maximum_lag_on_failover").asLong(DEFAULT_LAG));
         } catch (IOException e) {
             return unasked(best.api() + " " + e.getMessage());
         }
@@ -202,8 +205,8 @@ final class PatroniApiReader {
                 null,
                 Map.of(ReadinessFinding.CLUSTER, why),
                 Map.of(),
-                USUAL_TTL,
-                USUAL_LAG);
+                DEFAULT_TTL,
+                DEFAULT_LAG);
     }
 
     /**
@@ -214,7 +217,7 @@ final class PatroniApiReader {
     private JsonNode get(ServerAddress api, String path) throws IOException {
         HttpResponse<byte[]> answer;
         try {
-            answer = http.send(api.withPath(path), request -> request, PATIENCE).get();
+            answer = http.send(api.withPath(path), request -> request, TIMEOUT).get();
         } catch (ExecutionException e) {
             throw new IOException(access.explain(api, e.getCause()), e.getCause());
         } catch (InterruptedException e) {

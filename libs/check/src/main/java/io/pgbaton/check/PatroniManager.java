@@ -84,7 +84,7 @@ record PatroniManager(
      * responding API also counts.
      */
     private boolean runsOn(Server server) {
-        return server.sight().hasSessionWithPrefix(NAME) || guarded.containsKey(server.name());
+        return server.snapshot().hasSessionWithPrefix(NAME) || guarded.containsKey(server.name());
     }
 
     @Override
@@ -99,19 +99,21 @@ record PatroniManager(
 
     /** Applies the rules of {@code process_sync_replication_prepromote} in patroni/ha.py. */
     @Override
-    public Optional<WriteBlocker> findWriteBlocker(Server heir, DiscoveredCluster lineup) {
+    public Optional<WriteBlocker> findWriteBlocker(Server successor, DiscoveredCluster discovered) {
         if (leavesSettings()) {
             return WriteBlocker.ofOwnSettings(
-                    heir, lineup, other -> runsOn(other) && other.streamsFromPrimaryOr(heir));
+                    successor,
+                    discovered,
+                    other -> runsOn(other) && other.streamsFromPrimaryOr(successor));
         }
         return WriteBlocker.worse(
-                WriteBlocker.readOnly(heir),
-                new PatroniSynchronousMode(state, lineup).findWriteBlocker(heir));
+                WriteBlocker.readOnly(successor),
+                new PatroniSynchronousMode(state, discovered).findWriteBlocker(successor));
     }
 
     @Override
-    public String synchronousRemedy(DiscoveredCluster lineup) {
-        return new PatroniSynchronousMode(state, lineup).remedy();
+    public String synchronousRemedy(DiscoveredCluster discovered) {
+        return new PatroniSynchronousMode(state, discovered).remedy();
     }
 
     @Override
@@ -123,8 +125,8 @@ record PatroniManager(
 
     @Override
     public Claim wouldFailOver(
-            DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
-        for (Server server : lineup.servers()) {
+            DiscoveredCluster discovered, List<Server> allowed, ClusterSpec spec, Notes notes) {
+        for (Server server : discovered.servers()) {
             if (!runsOn(server)) {
                 notes.add(
                         ReadinessFinding.weak(
@@ -135,14 +137,14 @@ record PatroniManager(
         if (state == null) {
             return unknown(notes, "its API at " + apiProblems.get(ReadinessFinding.CLUSTER));
         }
-        String primary = lineup.primaries().getFirst().name();
+        String primary = discovered.primaries().getFirst().name();
         String leader = Objects.requireNonNullElse(state.leader(), primary);
         List<ReadinessFinding> found = PatroniFitness.of(spec, leader, state);
         found.forEach(notes::add);
         if (state.paused()) {
             return Claim.no("Patroni is paused (maintenance mode).");
         }
-        if (state.leader() == null || Words.names(lineup.standbys()).contains(leader)) {
+        if (state.leader() == null || Words.names(discovered.standbys()).contains(leader)) {
             return unknown(
                     notes,
                     "%s is not currently Patroni's leader; see patronictl list %s"
@@ -150,14 +152,14 @@ record PatroniManager(
         }
         if (allowed.isEmpty()) {
             if (!new Readiness(found).isCritical()) {
-                if (!lineup.loose().isEmpty()) {
+                if (!discovered.loose().isEmpty()) {
                     return unknown(notes, "no standby that it may promote could be queried");
                 }
                 notes.add(
                         ReadinessFinding.unfit(
                                 ReadinessFinding.CLUSTER,
                                 "Patroni would promote none of the standbys (%s): remove the cause on one of them"
-                                        .formatted(describeExcluded(lineup))));
+                                        .formatted(describeExcluded(discovered))));
             }
             return Claim.no("Patroni would promote no standby.");
         }

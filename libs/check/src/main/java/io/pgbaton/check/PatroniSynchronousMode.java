@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state Patroni's view of the cluster; null if its API could not be queried
  */
-record PatroniSynchronousMode(@Nullable PatroniState state, DiscoveredCluster lineup) {
+record PatroniSynchronousMode(@Nullable PatroniState state, DiscoveredCluster discovered) {
 
     /**
      * Returns why commits would hang after the standby's promotion, if they would. In strict mode a
      * new primary confirms no commit until a standby streams from it.
      */
-    Optional<WriteBlocker> findWriteBlocker(Server heir) {
-        ServerSnapshot primary = lineup.primaries().getFirst().sight();
+    Optional<WriteBlocker> findWriteBlocker(Server successor) {
+        ServerSnapshot primary = discovered.primaries().getFirst().snapshot();
         List<Streams.Flow> others =
                 Stream.concat(
-                                lineup.standbys().stream()
-                                        .filter(other -> !other.name().equals(heir.name()))
-                                        .filter(other -> other.streamsFromPrimaryOr(heir))
+                                discovered.standbys().stream()
+                                        .filter(other -> !other.name().equals(successor.name()))
+                                        .filter(other -> other.streamsFromPrimaryOr(successor))
                                         .flatMap(other -> Stream.ofNullable(other.stream())),
-                                lineup.loose().stream())
+                                discovered.loose().stream())
                         .toList();
-        if (!heir.sight().commits().syncCommitMayWait()) {
+        if (!successor.snapshot().commits().syncCommitMayWait()) {
             return Optional.empty();
         }
         if (state == null) {
@@ -74,7 +74,7 @@ record PatroniSynchronousMode(@Nullable PatroniState state, DiscoveredCluster li
             return "see synchronous_mode in patronictl show-config; in that mode Patroni fails over only if there is a promotable standby without the tag nosync";
         }
         List<PatroniMember> candidates =
-                lineup.primaries().getFirst().sight().senders().stream()
+                discovered.primaries().getFirst().snapshot().senders().stream()
                         .flatMap(sender -> Stream.ofNullable(state.members().get(sender.name())))
                         .filter(PatroniMember::candidate)
                         .toList();

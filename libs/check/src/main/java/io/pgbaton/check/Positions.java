@@ -22,7 +22,7 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
     static final Positions UNKNOWN = new Positions(Map.of(), Map.of());
 
     /** An SQL expression for the end of the WAL that a primary or standby has on disk. */
-    static final String OWN =
+    static final String WAL_END =
             """
             (case when pg_is_in_recovery() then greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                   else pg_current_wal_flush_lsn() end - '0/0')\
@@ -32,40 +32,40 @@ record Positions(Map<String, Long> held, Map<String, Map<Integer, Long>> sent) {
             "select pid, sent_lsn - '0/0' as sent from pg_stat_replication where state = 'streaming' and sent_lsn is not null";
 
     /** Reads the positions from the given servers, skipping any that no longer respond. */
-    static Positions read(ReadOnlyQueries visits, List<ServerSnapshot> sights) {
+    static Positions read(ReadOnlyQueries queries, List<ServerSnapshot> snapshots) {
         Map<String, Long> held =
                 fromEach(
-                        visits,
-                        sights.stream().filter(ServerSnapshot::standby).toList(),
+                        queries,
+                        snapshots.stream().filter(ServerSnapshot::standby).toList(),
                         session ->
                                 Long.valueOf(
-                                        session.query("select " + OWN, ReadOnlyQueries.PATIENCE)
+                                        session.query("select " + WAL_END, ReadOnlyQueries.TIMEOUT)
                                                 .singleText()));
         List<ServerSnapshot> upstreams =
-                sights.stream().filter(one -> one.senders().size() > 1).toList();
-        return new Positions(held, fromEach(visits, upstreams, Positions::sent));
+                snapshots.stream().filter(one -> one.senders().size() > 1).toList();
+        return new Positions(held, fromEach(queries, upstreams, Positions::sent));
     }
 
     private static <T> Map<String, T> fromEach(
-            ReadOnlyQueries visits,
-            List<ServerSnapshot> sights,
+            ReadOnlyQueries queries,
+            List<ServerSnapshot> snapshots,
             ReadOnlyQueries.Question<T> question) {
         Map<String, T> values = new HashMap<>();
         ReadOnlyQueries.mapConcurrently(
-                        sights,
-                        sights.size() + 1,
-                        sight -> visits.queryServer(sight.address(), question))
+                        snapshots,
+                        snapshots.size() + 1,
+                        snapshot -> queries.queryServer(snapshot.address(), question))
                 .forEach(
-                        (sight, answer) -> {
+                        (snapshot, answer) -> {
                             if (answer.value() != null) {
-                                values.put(sight.id(), answer.value());
+                                values.put(snapshot.id(), answer.value());
                             }
                         });
         return values;
     }
 
     private static Map<Integer, Long> sent(Session session) throws NodeException {
-        Rows rows = session.query(SENT, ReadOnlyQueries.PATIENCE);
+        Rows rows = session.query(SENT, ReadOnlyQueries.TIMEOUT);
         Map<Integer, Long> sent = new HashMap<>();
         for (int row = 0; row < rows.size(); row++) {
             sent.put(rows.integer(row, "pid"), rows.bigint(row, "sent"));

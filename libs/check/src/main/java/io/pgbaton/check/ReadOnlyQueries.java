@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadOnlyQueries {
 
     /** The timeout for each statement. */
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     static final String APPLICATION_NAME = "pgbaton-check";
 
@@ -102,9 +102,9 @@ final class ReadOnlyQueries {
                         server,
                         login.forServer(server, database, APPLICATION_NAME),
                         login.connectTimeout())) {
-            session.query(BEGIN, PATIENCE);
+            session.query(BEGIN, TIMEOUT);
             T value = question.ask(session);
-            session.query("rollback", PATIENCE);
+            session.query("rollback", TIMEOUT);
             return new Answer<>(value, null);
         } catch (NodeException e) {
             return new Answer<>(null, e);
@@ -112,12 +112,13 @@ final class ReadOnlyQueries {
     }
 
     /**
-     * Applies a function to all elements, at most {@code atOnce} at a time, and returns the results
-     * in input order.
+     * Applies a function to all elements, at most {@code immediately} at a time, and returns the
+     * results in input order.
      */
-    static <K, T> Map<K, T> mapConcurrently(Collection<K> all, int atOnce, Function<K, T> ask) {
+    static <K, T> Map<K, T> mapConcurrently(
+            Collection<K> all, int immediately, Function<K, T> ask) {
         List<K> asked = List.copyOf(all);
-        List<T> answers = asked.stream().gather(Gatherers.mapConcurrent(atOnce, ask)).toList();
+        List<T> answers = asked.stream().gather(Gatherers.mapConcurrent(immediately, ask)).toList();
         Map<K, T> found = new LinkedHashMap<>();
         for (int i = 0; i < asked.size(); i++) {
             found.put(asked.get(i), answers.get(i));

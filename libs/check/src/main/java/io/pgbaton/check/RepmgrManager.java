@@ -93,7 +93,7 @@ record RepmgrManager(
 
     @Override
     public Optional<String> exclusionReason(Server standby) {
-        Daemon daemon = daemons.get(standby.sight().id());
+        Daemon daemon = daemons.get(standby.snapshot().id());
         if (daemon == Daemon.STOPPED || daemon == Daemon.PAUSED) {
             return Optional.of(
                     daemon == Daemon.PAUSED
@@ -134,7 +134,7 @@ record RepmgrManager(
      * name.
      */
     private Optional<Registration> registration(Server standby) {
-        return Stream.of(standby.name(), standby.sight().upstreamApplicationName())
+        return Stream.of(standby.name(), standby.snapshot().upstreamApplicationName())
                 .flatMap(name -> registrations.stream().filter(node -> node.name().equals(name)))
                 .findFirst();
     }
@@ -158,29 +158,29 @@ record RepmgrManager(
 
     /** Takes into account that a standby follows the new primary only if its repmgrd is running. */
     @Override
-    public Optional<WriteBlocker> findWriteBlocker(Server heir, DiscoveredCluster lineup) {
+    public Optional<WriteBlocker> findWriteBlocker(Server successor, DiscoveredCluster discovered) {
         return WriteBlocker.ofOwnSettings(
-                heir,
-                lineup,
+                successor,
+                discovered,
                 other ->
-                        daemons.get(heir.sight().id()) != Daemon.RUNS
-                                || other.streamsFrom(heir)
-                                || (other.streamsFromPrimaryOr(heir)
-                                        && daemons.getOrDefault(other.sight().id(), Daemon.RUNS)
+                        daemons.get(successor.snapshot().id()) != Daemon.RUNS
+                                || other.streamsFrom(successor)
+                                || (other.streamsFromPrimaryOr(successor)
+                                        && daemons.getOrDefault(other.snapshot().id(), Daemon.RUNS)
                                                 == Daemon.RUNS));
     }
 
     @Override
     public Claim wouldFailOver(
-            DiscoveredCluster lineup, List<Server> allowed, ClusterSpec spec, Notes notes) {
-        lineup.standbys().forEach(standby -> noteDaemon(standby, notes));
+            DiscoveredCluster discovered, List<Server> allowed, ClusterSpec spec, Notes notes) {
+        discovered.standbys().forEach(standby -> noteDaemon(standby, notes));
         Optional<Registration> primary = primary();
         boolean isolated = primary.filter(one -> !sharesLocation(voters(one), one)).isPresent();
-        if ((allowed.isEmpty() && lineup.loose().isEmpty()) || isolated) {
-            return promotesNone(lineup, isolated, notes);
+        if ((allowed.isEmpty() && discovered.loose().isEmpty()) || isolated) {
+            return promotesNone(discovered, isolated, notes);
         }
         String doubt =
-                primary.flatMap(one -> checkUnreachableVoters(one, lineup, notes)).orElse("");
+                primary.flatMap(one -> checkUnreachableVoters(one, discovered, notes)).orElse("");
         notes.unknown(
                 ReadinessFinding.CLUSTER,
                 "whether repmgrd promotes or only monitors: check that each repmgr.conf has failover=automatic, and a promote_command that works");
@@ -189,19 +189,19 @@ record RepmgrManager(
                         .formatted(doubt));
     }
 
-    private Claim promotesNone(DiscoveredCluster lineup, boolean isolated, Notes notes) {
-        if (isolated && !lineup.hasNoStandby()) {
+    private Claim promotesNone(DiscoveredCluster discovered, boolean isolated, Notes notes) {
+        if (isolated && !discovered.hasNoStandby()) {
             notes.add(
                     ReadinessFinding.weak(
                             ReadinessFinding.CLUSTER,
                             "repmgrd promotes a standby only if a standby or witness is in the primary's location '%s', and none is: register a witness there, or correct location in repmgr.conf and register the nodes again"
                                     .formatted(primary().orElseThrow().location())));
-        } else if (!lineup.hasNoStandby()) {
+        } else if (!discovered.hasNoStandby()) {
             notes.add(
                     ReadinessFinding.weak(
                             ReadinessFinding.CLUSTER,
                             "repmgrd would promote none of the standbys (%s): remove the cause on one of them"
-                                    .formatted(describeExcluded(lineup))));
+                                    .formatted(describeExcluded(discovered))));
         }
         if (!daemonsStopped()) {
             return Claim.no("repmgr is set up, but would promote no standby.");
@@ -218,9 +218,9 @@ record RepmgrManager(
      * An election needs more than half of the voters, including one in the primary's location.
      */
     private Optional<String> checkUnreachableVoters(
-            Registration primary, DiscoveredCluster lineup, Notes notes) {
+            Registration primary, DiscoveredCluster discovered, Notes notes) {
         List<Registration> voters = voters(primary);
-        List<Registration> present = voters.stream().filter(one -> isUp(one, lineup)).toList();
+        List<Registration> present = voters.stream().filter(one -> isUp(one, discovered)).toList();
         if (2 * present.size() > voters.size() && sharesLocation(present, primary)) {
             return Optional.empty();
         }
@@ -244,16 +244,16 @@ record RepmgrManager(
                 "; it would not if the standbys cannot reach %s either".formatted(absent));
     }
 
-    private boolean isUp(Registration voter, DiscoveredCluster lineup) {
+    private boolean isUp(Registration voter, DiscoveredCluster discovered) {
         return witnessesUp.contains(voter.name())
-                || lineup.standbys().stream()
+                || discovered.standbys().stream()
                         .anyMatch(one -> registration(one).equals(Optional.of(voter)))
-                || lineup.loose().stream()
+                || discovered.loose().stream()
                         .anyMatch(one -> one.sender().name().equals(voter.name()));
     }
 
     private void noteDaemon(Server standby, Notes notes) {
-        switch (daemons.get(standby.sight().id())) {
+        switch (daemons.get(standby.snapshot().id())) {
             case STOPPED ->
                     notes.add(
                             ReadinessFinding.weak(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads repmgr's node table and daemon state from repmgr's database. Changes nothing. */
 final class RepmgrReader {
 
-    private static final String MAY =
+    private static final String PRIVILEGE_QUERY =
             """
             select has_schema_privilege(extnamespace, 'usage') and has_table_privilege(
                      (select oid from pg_class where relnamespace = extnamespace and relname = 'nodes'), 'select')
@@ -35,7 +35,7 @@ final class RepmgrReader {
               from repmgr.nodes n left join repmgr.nodes u on u.node_id = n.upstream_node_id order by n.node_id\
             """;
 
-    private final ReadOnlyQueries visits;
+    private final ReadOnlyQueries queries;
 
     /**
      * The name of repmgr's database; empty if it may be one of the databases that could not be
@@ -43,8 +43,8 @@ final class RepmgrReader {
      */
     private final String database;
 
-    private RepmgrReader(ReadOnlyQueries visits, String database) {
-        this.visits = visits;
+    private RepmgrReader(ReadOnlyQueries queries, String database) {
+        this.queries = queries;
         this.database = database;
     }
 
@@ -53,14 +53,15 @@ final class RepmgrReader {
      * it.
      */
     static Optional<RepmgrReader> detect(
-            ReadOnlyQueries visits, List<ServerSnapshot> sights, Databases databases) {
+            ReadOnlyQueries queries, List<ServerSnapshot> snapshots, Databases databases) {
         boolean loaded =
-                sights.stream().anyMatch(sight -> sight.marks().contains(RepmgrManager.NAME));
+                snapshots.stream()
+                        .anyMatch(snapshot -> snapshot.marks().contains(RepmgrManager.NAME));
         return Optional.ofNullable(databases.repmgr())
                 .or(
                         () ->
-                                sights.stream()
-                                        .flatMap(sight -> sight.visitors().stream())
+                                snapshots.stream()
+                                        .flatMap(snapshot -> snapshot.visitors().stream())
                                         .filter(
                                                 visitor ->
                                                         visitor.application()
@@ -72,7 +73,7 @@ final class RepmgrReader {
                                 loaded && !databases.unseen().isEmpty()
                                         ? Optional.of("")
                                         : Optional.empty())
-                .map(database -> new RepmgrReader(visits, database));
+                .map(database -> new RepmgrReader(queries, database));
     }
 
     /**
@@ -82,7 +83,7 @@ final class RepmgrReader {
      */
     RepmgrManager read(ServerSnapshot first, Discovery discovery) {
         List<RepmgrManager.Registration> nodes = registrations(first);
-        ServerSnapshots sights =
+        ServerSnapshots snapshots =
                 discovery.discoverFrom(
                         nodes.stream()
                                 .filter(node -> !node.witness())
@@ -94,7 +95,7 @@ final class RepmgrReader {
                         .map(RepmgrManager.Registration::name)
                         .collect(Collectors.toSet());
         return new RepmgrManager(
-                nodes, daemons(DiscoveredCluster.selectMajorityCluster(sights)), witnesses);
+                nodes, daemons(DiscoveredCluster.selectMajorityCluster(snapshots)), witnesses);
     }
 
     /**
@@ -105,14 +106,14 @@ final class RepmgrReader {
         if (witness == null) {
             return false;
         }
-        ReadOnlyQueries.Answer<Boolean> answer = visits.queryServer(witness, database, _ -> true);
+        ReadOnlyQueries.Answer<Boolean> answer = queries.queryServer(witness, database, _ -> true);
         return answer.value() != null || answer.rejected();
     }
 
     /** Returns the rows of {@code repmgr.nodes}, or an empty list if the table cannot be read. */
-    private List<RepmgrManager.Registration> registrations(ServerSnapshot sight) {
+    private List<RepmgrManager.Registration> registrations(ServerSnapshot snapshot) {
         List<RepmgrManager.Registration> nodes = new ArrayList<>();
-        Rows rows = ask(sight, NODES).orElse(new Rows(List.of(), List.of()));
+        Rows rows = ask(snapshot, NODES).orElse(new Rows(List.of(), List.of()));
         for (int row = 0; row < rows.size(); row++) {
             nodes.add(
                     new RepmgrManager.Registration(
@@ -122,7 +123,7 @@ final class RepmgrReader {
                             rows.isTrue(row, "active"),
                             rows.integer(row, "priority"),
                             rows.text(row, "location"),
-                            address(rows.text(row, "conninfo"), sight)));
+                            address(rows.text(row, "conninfo"), snapshot)));
         }
         return nodes;
     }
@@ -132,29 +133,31 @@ final class RepmgrReader {
      * to a service file on the cluster's hosts.
      */
     private static @Nullable NodeAddress address(String conninfo, ServerSnapshot beside) {
-        Map<String, String> said;
+        Map<String, String> reported;
         try {
-            said = Keywords.of(conninfo);
+            reported = Keywords.of(conninfo);
         } catch (IllegalArgumentException e) {
             return null;
         }
-        String host = said.getOrDefault("hostaddr", said.getOrDefault("host", ""));
-        if (host.isEmpty() && said.containsKey("service")) {
+        String host = reported.getOrDefault("hostaddr", reported.getOrDefault("host", ""));
+        if (host.isEmpty() && reported.containsKey("service")) {
             return null;
         }
-        String port = said.getOrDefault("port", "");
+        String port = reported.getOrDefault("port", "");
         return ConnectionString.addressOf(
                 host.isEmpty() || UnixSockets.isDirectory(host) ? beside.address().host() : host,
-                port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT);
+                port.matches("[0-9]{1,5}")
+                        ? Integer.parseInt(port)
+                        : ConnectionString.DEFAULT_PORT);
     }
 
     /** Returns the state of repmgrd by server id, for the servers where it can be determined. */
-    private Map<String, RepmgrManager.Daemon> daemons(List<ServerSnapshot> sights) {
+    private Map<String, RepmgrManager.Daemon> daemons(List<ServerSnapshot> snapshots) {
         Map<String, RepmgrManager.Daemon> daemons = new HashMap<>();
-        ReadOnlyQueries.mapConcurrently(sights, sights.size(), this::daemon)
+        ReadOnlyQueries.mapConcurrently(snapshots, snapshots.size(), this::daemon)
                 .forEach(
-                        (sight, daemon) ->
-                                daemon.ifPresent(known -> daemons.put(sight.id(), known)));
+                        (snapshot, daemon) ->
+                                daemon.ifPresent(known -> daemons.put(snapshot.id(), known)));
         return daemons;
     }
 
@@ -162,13 +165,13 @@ final class RepmgrReader {
      * Returns the state of repmgrd on one server. A running repmgrd always has a session in
      * repmgr's database.
      */
-    private Optional<RepmgrManager.Daemon> daemon(ServerSnapshot sight) {
+    private Optional<RepmgrManager.Daemon> daemon(ServerSnapshot snapshot) {
         if (!database.isEmpty()
-                && sight.visitors().stream()
+                && snapshot.visitors().stream()
                         .noneMatch(visitor -> visitor.database().equals(database))) {
             return Optional.of(RepmgrManager.Daemon.STOPPED);
         }
-        return ask(sight, DAEMON)
+        return ask(snapshot, DAEMON)
                 .map(
                         rows -> {
                             if (!rows.isTrue(0, "runs")) {
@@ -180,19 +183,19 @@ final class RepmgrReader {
                         });
     }
 
-    private Optional<Rows> ask(ServerSnapshot sight, String sql) {
+    private Optional<Rows> ask(ServerSnapshot snapshot, String sql) {
         if (database.isEmpty()) {
             return Optional.empty();
         }
         Optional<Rows> rows =
-                visits.<Optional<Rows>>queryServer(
-                                sight.address(),
+                queries.<Optional<Rows>>queryServer(
+                                snapshot.address(),
                                 database,
                                 session ->
-                                        session.query(MAY, ReadOnlyQueries.PATIENCE).isTrue()
+                                        session.query(PRIVILEGE_QUERY, ReadOnlyQueries.TIMEOUT)
+                                                        .isTrue()
                                                 ? Optional.of(
-                                                        session.query(
-                                                                sql, ReadOnlyQueries.PATIENCE))
+                                                        session.query(sql, ReadOnlyQueries.TIMEOUT))
                                                 : Optional.empty())
                         .value();
         return Objects.requireNonNullElse(rows, Optional.empty());

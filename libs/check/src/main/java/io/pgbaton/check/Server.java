@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Server(
         String name,
-        ServerSnapshot sight,
+        ServerSnapshot snapshot,
         Streams.@Nullable Flow stream,
         List<Streams.Flow> possible,
         @Nullable Long behind) {
@@ -38,7 +38,7 @@ record Server(
     }
 
     boolean streamsFrom(Server upstream) {
-        return stream != null && stream.upstream().id().equals(upstream.sight().id());
+        return stream != null && stream.upstream().id().equals(upstream.snapshot().id());
     }
 
     /** Returns whether this server streams from the primary or from the given standby. */

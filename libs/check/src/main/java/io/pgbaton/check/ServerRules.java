@@ -39,10 +39,10 @@ import java.util.stream.Stream;
  */
 final class ServerRules {
 
-    private static final Path NOWHERE = Path.of("/");
+    private static final Path PLACEHOLDER_PATH = Path.of("/");
 
-    private final DiscoveredCluster lineup;
-    private final FailoverManager lead;
+    private final DiscoveredCluster discovered;
+    private final FailoverManager manager;
     private final Comparison comparison;
 
     /** The roles that the standbys use for replication. */
@@ -60,20 +60,21 @@ final class ServerRules {
          * Returns a comparison that queries the primary's databases with the check's own login, if
          * a difference requires that.
          */
-        static Comparison of(ReadOnlyQueries visits, List<String> allowed) {
+        static Comparison of(ReadOnlyQueries queries, List<String> allowed) {
             return new Comparison(
                     allowed,
-                    lineup ->
-                            (_, database) -> read(visits, lineup.primaries().getFirst(), database));
+                    discovered ->
+                            (_, database) ->
+                                    read(queries, discovered.primaries().getFirst(), database));
         }
 
-        private static DatabaseUsage read(ReadOnlyQueries visits, Server primary, String database)
+        private static DatabaseUsage read(ReadOnlyQueries queries, Server primary, String database)
                 throws NodeException {
             ReadOnlyQueries.Answer<DatabaseUsage> answer =
-                    visits.queryServer(
-                            primary.sight().address(),
+                    queries.queryServer(
+                            primary.snapshot().address(),
                             database,
-                            session -> DatabaseUsage.read(session, ReadOnlyQueries.PATIENCE));
+                            session -> DatabaseUsage.read(session, ReadOnlyQueries.TIMEOUT));
             DatabaseUsage usage = answer.value();
             if (usage == null) {
                 throw Objects.requireNonNull(answer.failure());
@@ -82,28 +83,29 @@ final class ServerRules {
         }
     }
 
-    ServerRules(DiscoveredCluster lineup, FailoverManager lead, Comparison comparison) {
+    ServerRules(DiscoveredCluster discovered, FailoverManager manager, Comparison comparison) {
         this.comparison = comparison;
-        this.lineup = lineup;
-        this.lead = lead;
+        this.discovered = discovered;
+        this.manager = manager;
         receivers().map(ServerSnapshot.Receiver::user).forEach(roles::add);
     }
 
     /** Builds a synthetic cluster spec with the values that the readiness rules need. */
     ClusterSpec spec() {
-        String scope = lead.scope();
+        String scope = manager.scope();
         String user = roles.isEmpty() ? "" : roles.first();
-        ClusterSpec.Role nobody = new ClusterSpec.Role("", NOWHERE);
+        ClusterSpec.Role nobody = new ClusterSpec.Role("", PLACEHOLDER_PATH);
         String sslmode =
                 receivers().map(ServerSnapshot.Receiver::sslmode).findFirst().orElse("prefer");
         return new ClusterSpec(
                 "checked",
                 scope == null ? ClusterSpec.Engine.STREAMING : ClusterSpec.Engine.PATRONI,
-                lineup.servers().stream().map(this::node).toList(),
+                discovered.servers().stream().map(this::node).toList(),
                 new ClusterSpec.Credentials(
                         nobody,
                         nobody,
-                        new ClusterSpec.Replication(user, NOWHERE, Map.of("sslmode", sslmode))),
+                        new ClusterSpec.Replication(
+                                user, PLACEHOLDER_PATH, Map.of("sslmode", sslmode))),
                 new ClusterSpec.Durability(0, Duration.ZERO, ClusterSpec.WhenShort.DEGRADE),
                 new ClusterSpec.Failover(
                         ClusterSpec.Mode.ADVISE,
@@ -129,12 +131,12 @@ final class ServerRules {
 
     private ClusterSpec.Node node(Server server) {
         boolean promotable =
-                lead.members().stream()
+                manager.members().stream()
                         .noneMatch(
                                 member ->
                                         member.name().equals(server.name())
                                                 && !member.promotable());
-        NodeAddress address = server.sight().address();
+        NodeAddress address = server.snapshot().address();
         return new ClusterSpec.Node(
                 server.name(), address.host(), address.port(), "default", 100, promotable);
     }
@@ -147,42 +149,42 @@ final class ServerRules {
     Readiness evaluate(Function<String, Optional<InetAddress>> resolver, Instant now, Notes notes) {
         boolean oneRole = roles.size() == 1 && !roles.first().isEmpty();
         Map<String, NodeFitness> nodes = new TreeMap<>();
-        for (Server server : lineup.servers()) {
-            NodeFitness fitness = server.sight().fitness();
+        for (Server server : discovered.servers()) {
+            NodeFitness fitness = server.snapshot().fitness();
             // Each server's pg_hba.conf was read for the replication role that it or its
             // standbys use.
             boolean forThatRole =
                     oneRole
-                            && (server.sight().receiver() != null
-                                    || server.sight().senders().stream()
+                            && (server.snapshot().receiver() != null
+                                    || server.snapshot().senders().stream()
                                             .anyMatch(ServerSnapshot.Sender::standby));
             nodes.put(
                     server.name(),
                     fitness.withAddressAndRules(
                             clientAddress(server, resolver), forThatRole ? fitness.hba() : null));
-            if (!server.sight().filesRead()) {
+            if (!server.snapshot().filesRead()) {
                 notes.unknown(
                         server.name(),
                         "whether it could restart with its current configuration files, which only a superuser can read");
             }
         }
-        ManagedBy keeper = lead.scope() == null ? ManagedBy.OTHERS : ManagedBy.PATRONI;
+        ManagedBy managedBy = manager.scope() == null ? ManagedBy.OTHERS : ManagedBy.PATRONI;
         Map<String, NodeProfile> profiles = new TreeMap<>();
         nodes.forEach((name, fitness) -> profiles.put(name, fitness.profile()));
         List<ReadinessFinding> timeouts = new ArrayList<>();
         nodes.forEach(
                 (name, fitness) -> timeouts.addAll(ClientTimeouts.of(name, fitness.settings())));
         Readiness readiness =
-                Readiness.of(keeper, spec(), nodes, timeouts, now)
+                Readiness.of(managedBy, spec(), nodes, timeouts, now)
                         .and(
                                 new StandbyComparison(
-                                                keeper,
+                                                managedBy,
                                                 spec(),
                                                 AllowedDifferences.ofCheck(comparison.allowed()),
-                                                comparison.usage().apply(lineup))
+                                                comparison.usage().apply(discovered))
                                         .of(profiles));
         readiness.unchecked().forEach(open -> notes.unknown(open.node(), open.text()));
-        for (Server server : lineup.servers()) {
+        for (Server server : discovered.servers()) {
             String open = readiness.unknown().get(server.name());
             if (open != null && nodes.size() > 1) {
                 notes.unknown(
@@ -197,7 +199,7 @@ final class ServerRules {
 
     private static String unread(Server server) {
         return "whether its pg_hba.conf would let the other nodes stream from it after a failover, "
-                + (server.sight().fitness().hba() == null
+                + (server.snapshot().fitness().hba() == null
                         ? "because only a superuser can read that file"
                         : "because no single replication role could be determined: check the file manually");
     }
@@ -207,17 +209,18 @@ final class ServerRules {
             Server server, Function<String, Optional<InetAddress>> resolver) {
         Streams.Flow stream = server.stream();
         String seen = stream == null ? null : stream.sender().address();
-        InetAddress own = server.sight().fitness().address();
+        InetAddress own = server.snapshot().fitness().address();
         if (seen != null && !Hosts.loopback(seen)) {
             return InetAddress.ofLiteral(seen);
         }
         // The address that its standbys use is on the replication network.
-        return lineup.hostsUsedByStandbys(server)
+        return discovered
+                .hostsUsedByStandbys(server)
                 .findFirst()
                 .or(
                         () ->
                                 own.isLoopbackAddress()
-                                        ? Optional.of(lineup.host(server))
+                                        ? Optional.of(discovered.host(server))
                                         : Optional.empty())
                 .flatMap(resolver)
                 .filter(found -> !found.isLoopbackAddress())
@@ -225,7 +228,7 @@ final class ServerRules {
     }
 
     private Stream<ServerSnapshot.Receiver> receivers() {
-        return lineup.standbys().stream()
-                .flatMap(standby -> Stream.ofNullable(standby.sight().receiver()));
+        return discovered.standbys().stream()
+                .flatMap(standby -> Stream.ofNullable(standby.snapshot().receiver()));
     }
 }

@@ -33,7 +33,7 @@ final class ServerSnapshotReader {
                    pg_has_role('pg_read_all_settings', 'usage') and pg_has_role('pg_read_all_stats', 'usage') as may\
             """;
 
-    private static final String ABOUT =
+    private static final String SERVER_QUERY =
             """
             select system_identifier::text as system, extract(epoch from pg_postmaster_start_time())::text as started,
                    current_setting('port') as port, current_setting('cluster_name') as cluster,
@@ -48,7 +48,7 @@ final class ServerSnapshotReader {
             """
                     .formatted(
                             "('user', 'database', 'database user', 'client', 'session')",
-                            Positions.OWN);
+                            Positions.WAL_END);
 
     private static final String RECEIVER =
             """
@@ -71,7 +71,7 @@ final class ServerSnapshotReader {
              where r.state <> 'backup' order by r.application_name, r.client_addr\
             """;
 
-    private static final String VISITORS =
+    private static final String CLIENT_APPLICATIONS =
             """
             select distinct application_name as name, datname as database from pg_stat_activity
              where backend_type = 'client backend' and application_name <> '%s'\
@@ -123,7 +123,7 @@ final class ServerSnapshotReader {
 
     private ServerSnapshot read(NodeAddress address) throws NodeException {
         int major = readAndCheckMajorVersion();
-        Rows about = ask(ABOUT);
+        Rows about = ask(SERVER_QUERY);
         String system = about.textOrEmpty(0, "system");
         ServerSnapshot.Receiver receiver = receiver(about.textOrEmpty(0, "cluster"));
         String streaming =
@@ -134,9 +134,9 @@ final class ServerSnapshotReader {
                                 .map(ServerSnapshot.Sender::user)
                                 .findFirst()
                                 .orElse("");
-        NodeFitness fitness = new FitnessReader(ReadOnlyQueries.PATIENCE).read(session, streaming);
+        NodeFitness fitness = new FitnessReader(ReadOnlyQueries.TIMEOUT).read(session, streaming);
         boolean filesRead = ask(SettingsReader.MAY_READ_FILES).isTrue();
-        Rows visitors = ask(VISITORS);
+        Rows visitors = ask(CLIENT_APPLICATIONS);
         return new ServerSnapshot(
                 address,
                 system + " " + about.textOrEmpty(0, "started"),
@@ -228,23 +228,23 @@ final class ServerSnapshotReader {
         if (rows.isEmpty() || rows.textOrEmpty(0, "conninfo").isBlank()) {
             return null;
         }
-        Map<String, String> said;
+        Map<String, String> reported;
         try {
-            said = Keywords.of(rows.textOrEmpty(0, "conninfo"));
+            reported = Keywords.of(rows.textOrEmpty(0, "conninfo"));
         } catch (IllegalArgumentException e) {
-            said = Map.of();
+            reported = Map.of();
         }
-        String host = Objects.requireNonNullElse(rows.get(0, "host"), first(said, "host"));
-        String port = Objects.requireNonNullElse(rows.get(0, "port"), first(said, "port"));
+        String host = Objects.requireNonNullElse(rows.get(0, "host"), first(reported, "host"));
+        String port = Objects.requireNonNullElse(rows.get(0, "port"), first(reported, "port"));
         return new ServerSnapshot.Receiver(
                 rows.isTrue(0, "streams"),
                 host,
-                port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.USUAL_PORT,
-                said.getOrDefault(
+                port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : ConnectionString.DEFAULT_PORT,
+                reported.getOrDefault(
                         "application_name", clusterName.isEmpty() ? "walreceiver" : clusterName),
                 rows.textOrEmpty(0, "slot"),
-                said.getOrDefault("user", ""),
-                said.getOrDefault("sslmode", "prefer"));
+                reported.getOrDefault("user", ""),
+                reported.getOrDefault("sslmode", "prefer"));
     }
 
     private static String first(Map<String, String> keywords, String keyword) {
@@ -269,7 +269,7 @@ final class ServerSnapshotReader {
     }
 
     private Rows ask(String sql) throws NodeException {
-        return session.query(sql, ReadOnlyQueries.PATIENCE);
+        return session.query(sql, ReadOnlyQueries.TIMEOUT);
     }
 
     private List<String> column(String sql) throws NodeException {

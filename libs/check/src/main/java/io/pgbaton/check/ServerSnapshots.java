@@ -30,7 +30,7 @@ record ServerSnapshots(
     }
 
     Optional<ServerSnapshot> at(NodeAddress address) {
-        return all.stream().filter(sight -> sight.id().equals(ids.get(address))).findFirst();
+        return all.stream().filter(snapshot -> snapshot.id().equals(ids.get(address))).findFirst();
     }
 
     /** Returns whether the server responded at any port of the given host. */
@@ -71,7 +71,7 @@ record ServerSnapshots(
         String address = sender.address();
         String host =
                 address == null || Hosts.loopback(address) ? upstream.address().host() : address;
-        return Stream.of(upstream.port(), ConnectionString.USUAL_PORT)
+        return Stream.of(upstream.port(), ConnectionString.DEFAULT_PORT)
                 .distinct()
                 .map(port -> ConnectionString.addressOf(host, port))
                 .toList();

@@ -28,8 +28,8 @@ final class StandbyFitness {
      * switchovers.
      */
     static Optional<Hindrance> promotionBlocker(Server standby, Readiness readiness) {
-        ServerSnapshot sight = standby.sight();
-        ServerSnapshot.Receiver receiver = sight.receiver();
+        ServerSnapshot snapshot = standby.snapshot();
+        ServerSnapshot.Receiver receiver = snapshot.receiver();
         Long behind = standby.behind();
         if (behind == null) {
             return Optional.of(
@@ -44,26 +44,26 @@ final class StandbyFitness {
                                             ? "set its primary_conninfo, which is empty"
                                             : "check its log and its primary_conninfo"));
         }
-        if (behind > Lag.MOST) {
+        if (behind > Lag.MAX_BYTES) {
             return Optional.of(
                     new Hindrance(
                             "is %s behind".formatted(Quantity.formatSize(behind)),
                             "check its network and its disk"));
         }
-        if (sight.replay().paused()) {
+        if (snapshot.replay().paused()) {
             return Optional.of(
                     new Hindrance(
                             "has paused WAL replay",
                             "check its log for the reason. Run select pg_wal_replay_resume() only if an operator paused it; otherwise that may stop the server, or make it a second primary"));
         }
-        if (sight.delayed()) {
+        if (snapshot.delayed()) {
             return Optional.of(new Hindrance("applies WAL with a delay", null));
         }
-        if (sight.replay().backlog() > Lag.MOST) {
+        if (snapshot.replay().backlog() > Lag.MAX_BYTES) {
             return Optional.of(
                     new Hindrance(
                             "has %s of WAL to replay"
-                                    .formatted(Quantity.formatSize(sight.replay().backlog())),
+                                    .formatted(Quantity.formatSize(snapshot.replay().backlog())),
                             "check its disk, and for queries that block replay (max_standby_streaming_delay)"));
         }
         return readiness
@@ -75,19 +75,19 @@ final class StandbyFitness {
      * Records what would be worse once the standby is the primary, even though clients could write.
      */
     static void recordPromotionRisks(
-            Server heir, DiscoveredCluster lineup, FailoverManager lead, Notes notes) {
-        ServerSnapshot primary = lineup.primaries().getFirst().sight();
-        LogicalSlots.noteMissing(primary, heir, lead, notes);
-        if (lead.leavesSettings()
-                && heir.sight().commits().commitsAsynchronously()
+            Server successor, DiscoveredCluster discovered, FailoverManager manager, Notes notes) {
+        ServerSnapshot primary = discovered.primaries().getFirst().snapshot();
+        LogicalSlots.noteMissing(primary, successor, manager, notes);
+        if (manager.leavesSettings()
+                && successor.snapshot().commits().commitsAsynchronously()
                 && !primary.commits().commitsAsynchronously()
-                && lineup.standbys().size() + lineup.loose().size()
+                && discovered.standbys().size() + discovered.loose().size()
                         > primary.commits().names().needed()) {
             notes.add(
                     ReadinessFinding.weak(
-                            heir.name(),
+                            successor.name(),
                             "would not wait for any standby once it is promoted, unlike the primary: "
-                                    + (heir.sight().commits().syncCommitMayWait()
+                                    + (successor.snapshot().commits().syncCommitMayWait()
                                             ? "list the other nodes in its synchronous_standby_names"
                                             : "set synchronous_commit = on there, and list the other nodes in its synchronous_standby_names")));
         }

@@ -27,18 +27,20 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
     /** A replication stream, as reported by the upstream server. */
     record Flow(ServerSnapshot upstream, ServerSnapshot.Sender sender) {}
 
-    static Streams among(ServerSnapshots sights) {
+    static Streams among(ServerSnapshots snapshots) {
         List<Flow> all = new ArrayList<>();
-        for (ServerSnapshot sight : sights.all()) {
-            sight.senders().stream()
+        for (ServerSnapshot snapshot : snapshots.all()) {
+            snapshot.senders().stream()
                     .filter(ServerSnapshot.Sender::standby)
-                    .forEach(sender -> all.add(new Flow(sight, sender)));
+                    .forEach(sender -> all.add(new Flow(snapshot, sender)));
         }
         Map<String, List<Flow>> open = new LinkedHashMap<>();
-        for (ServerSnapshot standby : sights.all()) {
+        for (ServerSnapshot standby : snapshots.all()) {
             ServerSnapshot.Receiver receiver = standby.receiver();
             if (receiver != null && receiver.streams()) {
-                open.put(standby.id(), new ArrayList<>(candidates(sights, standby, receiver, all)));
+                open.put(
+                        standby.id(),
+                        new ArrayList<>(candidates(snapshots, standby, receiver, all)));
             }
         }
         Map<String, Flow> of = new HashMap<>();
@@ -80,13 +82,13 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
     }
 
     private static List<Flow> candidates(
-            ServerSnapshots sights,
+            ServerSnapshots snapshots,
             ServerSnapshot standby,
             ServerSnapshot.Receiver receiver,
             List<Flow> all) {
         Optional<ServerSnapshot> upstream =
                 ServerSnapshots.upstreams(standby, receiver).stream()
-                        .flatMap(address -> sights.at(address).stream())
+                        .flatMap(address -> snapshots.at(address).stream())
                         .findFirst();
         List<Flow> fitting =
                 all.stream()
@@ -98,10 +100,11 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
                                                 || upstream.get().id().equals(flow.upstream().id()))
                         .filter(flow -> flow.sender().name().equals(receiver.name()))
                         .filter(flow -> flow.sender().slot().equals(receiver.slot()))
-                        .filter(flow -> !sights.positions().lacksConfirmed(standby, flow))
+                        .filter(flow -> !snapshots.positions().lacksConfirmed(standby, flow))
                         .toList();
-        fitting = preferring(fitting, flow -> !sights.positions().hasMoreThanSent(standby, flow));
-        Predicate<Flow> fromItsHost = flow -> comesFrom(flow.sender(), standby, sights);
+        fitting =
+                preferring(fitting, flow -> !snapshots.positions().hasMoreThanSent(standby, flow));
+        Predicate<Flow> fromItsHost = flow -> comesFrom(flow.sender(), standby, snapshots);
         boolean supported =
                 upstream.isPresent()
                         || fitting.stream().anyMatch(fromItsHost)
@@ -124,11 +127,11 @@ record Streams(Map<String, Flow> of, Map<String, List<Flow>> ambiguous, List<Flo
     }
 
     private static boolean comesFrom(
-            ServerSnapshot.Sender sender, ServerSnapshot standby, ServerSnapshots sights) {
+            ServerSnapshot.Sender sender, ServerSnapshot standby, ServerSnapshots snapshots) {
         String address = sender.address();
         return address != null
                 && !Hosts.loopback(address)
-                && (sights.reachedAt(standby, address)
+                && (snapshots.reachedAt(standby, address)
                         || InetAddress.ofLiteral(address).equals(standby.fitness().address()));
     }
 }

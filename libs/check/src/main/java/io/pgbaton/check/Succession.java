@@ -11,22 +11,22 @@ import java.util.function.Predicate;
 /** Determines whether promoting one of the fit standbys would restore writes. Performs no I/O. */
 final class Succession {
 
-    private final FailoverManager lead;
-    private final List<Server> heirs;
+    private final FailoverManager manager;
+    private final List<Server> successors;
     private final Map<String, WriteBlocker> blockers = new LinkedHashMap<>();
 
     /**
      * Evaluates each promotion candidate.
      *
-     * @param heirs the standbys that could be promoted
+     * @param successors the standbys that could be promoted
      */
-    Succession(DiscoveredCluster lineup, FailoverManager lead, List<Server> heirs) {
-        this.lead = lead;
-        this.heirs = heirs;
-        heirs.forEach(
-                heir ->
-                        lead.findWriteBlocker(heir, lineup)
-                                .ifPresent(blocker -> blockers.put(heir.name(), blocker)));
+    Succession(DiscoveredCluster discovered, FailoverManager manager, List<Server> successors) {
+        this.manager = manager;
+        this.successors = successors;
+        successors.forEach(
+                successor ->
+                        manager.findWriteBlocker(successor, discovered)
+                                .ifPresent(blocker -> blockers.put(successor.name(), blocker)));
     }
 
     /**
@@ -34,7 +34,7 @@ final class Succession {
      * writes.
      */
     List<String> successors() {
-        return Words.names(heirs).stream().filter(name -> !blocked().contains(name)).toList();
+        return Words.names(successors).stream().filter(name -> !blocked().contains(name)).toList();
     }
 
     List<String> blocked() {
@@ -50,7 +50,7 @@ final class Succession {
 
     void note(Notes notes) {
         // An operator can choose a standby that works; a failover manager may choose any.
-        boolean critical = successors().isEmpty() || lead.name() != null;
+        boolean critical = successors().isEmpty() || manager.name() != null;
         blockers.forEach(
                 (name, blocker) -> {
                     String text = blocker.cause() + "; " + blocker.remedy();
@@ -81,7 +81,7 @@ final class Succession {
                     "a failover would not restore writes: %s could be promoted, but %s%s."
                             .formatted(
                                     Words.list(blocked(), "or"),
-                                    heirs.size() == 1 ? "" : "on " + first + " ",
+                                    successors.size() == 1 ? "" : "on " + first + " ",
                                     Objects.requireNonNull(blockers.get(first)).cause()));
         }
         List<String> doubtful = having(blocker -> !blocker.certain());
@@ -95,9 +95,9 @@ final class Succession {
                     "whether promoting %s would restore writes is unknown"
                             .formatted(Words.list(doubtful, "or")));
         }
-        boolean sure = caveats.isEmpty() && lead.predictable();
+        boolean sure = caveats.isEmpty() && manager.predictable();
         if (automatic == CheckReport.Answer.NO) {
-            caveats.add(lead.name() + " would not fail over");
+            caveats.add(manager.name() + " would not fail over");
         }
         String sentence =
                 "%s could take over%s."

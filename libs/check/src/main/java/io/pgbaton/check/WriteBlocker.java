@@ -19,16 +19,16 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
      * @param follows whether another standby would be repointed to the new primary
      */
     static Optional<WriteBlocker> ofOwnSettings(
-            Server heir, DiscoveredCluster lineup, Predicate<Server> follows) {
-        return worse(readOnly(heir), synchronousNames(heir, lineup, follows));
+            Server successor, DiscoveredCluster discovered, Predicate<Server> follows) {
+        return worse(readOnly(successor), synchronousNames(successor, discovered, follows));
     }
 
     static Optional<WriteBlocker> worse(Optional<WriteBlocker> one, Optional<WriteBlocker> other) {
         return one.filter(WriteBlocker::certain).or(() -> other).or(() -> one);
     }
 
-    static Optional<WriteBlocker> readOnly(Server heir) {
-        Boolean readOnly = heir.sight().commits().readOnly();
+    static Optional<WriteBlocker> readOnly(Server successor) {
+        Boolean readOnly = successor.snapshot().commits().readOnly();
         if (readOnly == null) {
             return Optional.of(
                     new WriteBlocker(
@@ -46,22 +46,22 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
     }
 
     private static Optional<WriteBlocker> synchronousNames(
-            Server heir, DiscoveredCluster lineup, Predicate<Server> follows) {
-        ServerSnapshot.Commits commits = heir.sight().commits();
+            Server successor, DiscoveredCluster discovered, Predicate<Server> follows) {
+        ServerSnapshot.Commits commits = successor.snapshot().commits();
         if (commits.commitsAsynchronously()) {
             return Optional.empty();
         }
         SynchronousNames names = commits.names();
         List<Server> listed =
-                lineup.standbys().stream()
-                        .filter(other -> !other.name().equals(heir.name()))
-                        .filter(other -> names.counts(other.sight().upstreamApplicationName()))
+                discovered.standbys().stream()
+                        .filter(other -> !other.name().equals(successor.name()))
+                        .filter(other -> names.counts(other.snapshot().upstreamApplicationName()))
                         .filter(other -> !"remote_apply".equals(commits.level()) || applies(other))
                         .filter(follows)
                         .toList();
         long sure =
                 listed.stream().filter(other -> other.behind() != null).count()
-                        + lineup.loose().stream()
+                        + discovered.loose().stream()
                                 .filter(flow -> names.counts(flow.sender().name()))
                                 .count();
         if (sure >= names.needed()) {
@@ -71,7 +71,7 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
         // settings.
         long unsure =
                 listed.stream().filter(other -> other.behind() == null).count()
-                        + lineup.primaries().getFirst().sight().senders().stream()
+                        + discovered.primaries().getFirst().snapshot().senders().stream()
                                 .filter(sender -> !sender.standby() && names.counts(sender.name()))
                                 .count();
         boolean certain = sure + unsure < names.needed() && commits.level() != null;
@@ -87,6 +87,6 @@ record WriteBlocker(boolean certain, String cause, String remedy) {
     }
 
     private static boolean applies(Server standby) {
-        return !standby.sight().replay().paused() && !standby.sight().delayed();
+        return !standby.snapshot().replay().paused() && !standby.snapshot().delayed();
     }
 }

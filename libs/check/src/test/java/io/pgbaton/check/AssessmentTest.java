@@ -180,7 +180,7 @@ class AssessmentTest {
             scene.db(number).application = "walreceiver";
             scene.db(number).upstream = "primary.internal";
         }
-        scene.db(2).behind = Lag.MOST + 1;
+        scene.db(2).behind = Lag.MAX_BYTES + 1;
 
         // Then
         assertThat(scene.report().successors()).containsExactly("10.0.0.3");

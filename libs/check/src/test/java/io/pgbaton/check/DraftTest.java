@@ -52,6 +52,6 @@ class DraftTest {
 
     private static ClusterSpec read(Scene scene) {
         return ClusterSpecReader.read(
-                String.valueOf(Draft.of(scene.lineup(), scene.lead, null).text()), "draft");
+                String.valueOf(Draft.of(scene.lineup(), scene.manager, null).text()), "draft");
     }
 }

@@ -40,7 +40,7 @@ class ManagersTest {
         scene.db(1).visitors = Set.of(new ServerSnapshot.Visitor(session, "postgres"));
 
         // When
-        scene.lead = OtherManager.among(scene.lineup().sights().all()).orElseThrow();
+        scene.manager = OtherManager.among(scene.lineup().snapshots().all()).orElseThrow();
 
         // Then
         assertThat(scene.report().manager()).isEqualTo(manager);
@@ -98,7 +98,7 @@ class ManagersTest {
     void shouldReportPromotionAsUnknownIfNoRepmgrdRuns() {
         // Given
         Scene scene = new Scene(2);
-        scene.lead =
+        scene.manager =
                 new RepmgrManager(
                         List.of(), Map.of("id1", Daemon.STOPPED, "id2", Daemon.STOPPED), Set.of());
 
@@ -123,7 +123,7 @@ class ManagersTest {
     private static Scene repmgr(
             int servers, Set<String> witnessesUp, Registration one, Registration other) {
         Scene scene = new Scene(servers);
-        scene.lead =
+        scene.manager =
                 new RepmgrManager(
                         List.of(
                                 new Registration("db1", "primary", "", true, 100, "east", null),

@@ -66,7 +66,7 @@ final class Scene {
     /** The WAL position of the primary. */
     private static final long END = 1L << 32;
 
-    FailoverManager lead = new NoManager();
+    FailoverManager manager = new NoManager();
 
     /** Whether each Patroni member reports a working watchdog, by member name. */
     final Map<String, Boolean> guarded = new HashMap<>();
@@ -117,14 +117,14 @@ final class Scene {
                 PatroniState.ofApi(
                         Json.mapper().valueToTree(Map.of("members", members)),
                         Json.read(config, JsonNode.class));
-        lead = new PatroniManager("Shop_1", state, Map.of(), guarded, 30, 1 << 20);
+        manager = new PatroniManager("Shop_1", state, Map.of(), guarded, 30, 1 << 20);
         return this;
     }
 
     CheckReport report() {
         return new Assessment(
                         lineup(),
-                        lead,
+                        manager,
                         Databases.NONE,
                         new ServerRules.Comparison(
                                 List.of(),
@@ -133,24 +133,25 @@ final class Scene {
     }
 
     DiscoveredCluster lineup() {
-        List<ServerSnapshot> sights =
+        List<ServerSnapshot> snapshots =
                 parts.stream().filter(part -> part.answers).map(this::sight).toList();
         Map<NodeAddress, String> ids =
-                sights.stream()
+                snapshots.stream()
                         .collect(Collectors.toMap(ServerSnapshot::address, ServerSnapshot::id));
         Map<NodeAddress, String> unreached =
                 parts.stream()
                         .filter(part -> !part.answers)
                         .collect(Collectors.toMap(Part::address, part -> "refused"));
         Map<String, Long> held =
-                sights.stream()
+                snapshots.stream()
                         .collect(Collectors.toMap(ServerSnapshot::id, ServerSnapshot::position));
         Map<Integer, Long> sent =
                 parts.stream()
                         .collect(Collectors.toMap(part -> part.number, part -> END - part.behind));
         Positions positions = new Positions(held, Map.of("id1", sent));
         return DiscoveredCluster.of(
-                new ServerSnapshots(sights, ids, unreached, Set.of(), positions), lead.members());
+                new ServerSnapshots(snapshots, ids, unreached, Set.of(), positions),
+                manager.members());
     }
 
     private ServerSnapshot sight(Part part) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 class CertificateRenewal {
 
     private static final Logger LOG = Logger.getLogger(CertificateRenewal.class);
-    private static final Duration EVERY = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final TlsConfigurationRegistry registry;
     private final Event<CertificateUpdatedEvent> updated;
@@ -58,7 +58,7 @@ class CertificateRenewal {
 
     private void watch(Path certificate, Path key) {
         ServerPair shown = null;
-        String told = "";
+        String reported = "";
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 ServerPair found = ServerPair.reread(certificate, key, shown);
@@ -66,17 +66,17 @@ class CertificateRenewal {
                     show();
                 }
                 shown = found;
-                told = "";
+                reported = "";
             } catch (UnusablePem e) {
-                String trouble = String.valueOf(e.getMessage());
-                if (!trouble.equals(told)) {
+                String problem = String.valueOf(e.getMessage());
+                if (!problem.equals(reported)) {
                     LOG.warnf(
                             "could not reload TLS server certificate, using the previous one reason=%s",
-                            trouble);
+                            problem);
                 }
-                told = trouble;
+                reported = problem;
             }
-            Wait.sleep(EVERY);
+            Wait.sleep(INTERVAL);
         }
     }
 

@@ -18,7 +18,8 @@ record Attempt(int number, long endedNanos, Outcome outcome, int timeline, Strin
      * also send, terminated sessions, "statement completion unknown", and internal errors, which
      * pgpool-II uses for its own errors (PostgreSQL manual, "Error Codes").
      */
-    private static final Pattern SAYS_NOTHING = Pattern.compile("(08|57P|58|XX|F0).*|40003");
+    private static final Pattern UNKNOWN_OUTCOME_STATES =
+            Pattern.compile("(08|57P|58|XX|F0).*|40003");
 
     enum Outcome {
         ACKNOWLEDGED,
@@ -34,7 +35,7 @@ record Attempt(int number, long endedNanos, Outcome outcome, int timeline, Strin
             String state = failure.sqlState();
             return failure.kind() == NodeException.Kind.SQL
                             && state != null
-                            && !SAYS_NOTHING.matcher(state).matches()
+                            && !UNKNOWN_OUTCOME_STATES.matcher(state).matches()
                     ? FAILED
                     : UNKNOWN;
         }

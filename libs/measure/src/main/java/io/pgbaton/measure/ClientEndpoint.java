@@ -23,7 +23,7 @@ public final class ClientEndpoint {
      * The prefix of the queries that test a server's role. Without the SQL comment, pgpool-II may
      * send them to a standby.
      */
-    private static final String ASK = "/*NO LOAD BALANCE*/ select ";
+    private static final String ROLE_QUERY_PREFIX = "/*NO LOAD BALANCE*/ select ";
 
     private final ConnectionStringLogin login;
 
@@ -45,8 +45,9 @@ public final class ClientEndpoint {
         this.wanted =
                 switch (login.string().value("target_session_attrs").orElse("any")) {
                     case "any" -> null;
-                    case "read-write" -> ASK + "current_setting('transaction_read_only') = 'off'";
-                    case "primary" -> ASK + "not pg_is_in_recovery()";
+                    case "read-write" ->
+                            ROLE_QUERY_PREFIX + "current_setting('transaction_read_only') = 'off'";
+                    case "primary" -> ROLE_QUERY_PREFIX + "not pg_is_in_recovery()";
                     default ->
                             throw new IllegalArgumentException(
                                     "the measurement needs to write, so target_session_attrs must be any,"
@@ -61,7 +62,7 @@ public final class ClientEndpoint {
      * @throws NodeException with each host's error, if there is no such host
      */
     Session open(NodeDialer dialer) throws NodeException {
-        List<String> said = new ArrayList<>();
+        List<String> output = new ArrayList<>();
         for (NodeAddress named : login.string().servers()) {
             // Use a generic name: messages show both name and address, which would be the same.
             NodeAddress server = new NodeAddress("server", named.host(), named.port());
@@ -74,12 +75,12 @@ public final class ClientEndpoint {
                 if (isWanted(session)) {
                     return session;
                 }
-                said.add(server + ": does not accept writes");
+                output.add(server + ": does not accept writes");
             } catch (NodeException e) {
-                said.add(Objects.requireNonNullElse(e.getMessage(), server + ": " + e.kind()));
+                output.add(Objects.requireNonNullElse(e.getMessage(), server + ": " + e.kind()));
             }
         }
-        throw new NodeException(NodeException.Kind.REJECTED, null, String.join("; ", said));
+        throw new NodeException(NodeException.Kind.REJECTED, null, String.join("; ", output));
     }
 
     private boolean isWanted(Session session) throws NodeException {

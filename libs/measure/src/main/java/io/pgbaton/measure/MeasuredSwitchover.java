@@ -29,7 +29,7 @@ public record MeasuredSwitchover(
         @Nullable String tableLeft) {
 
     /** Collapses a server's message into a single line. */
-    static String toSingleLine(String said) {
-        return said.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    static String toSingleLine(String output) {
+        return output.replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
     }
 }

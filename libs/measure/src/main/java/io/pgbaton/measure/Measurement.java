@@ -48,7 +48,7 @@ public final class Measurement {
     }
 
     private final Cluster cluster;
-    private final ClientEndpoint door;
+    private final ClientEndpoint endpoint;
     private final Limits limits;
     private final Pace pace;
     private final Waits waits = new Waits();
@@ -63,18 +63,19 @@ public final class Measurement {
     /** Whether a switchover request was sent to etcd, regardless of the outcome. */
     private boolean sent;
 
-    public Measurement(Cluster cluster, ClientEndpoint door, NodeDialer dialer, Limits limits) {
-        this(cluster, door, dialer, limits, Pace.USUAL);
+    public Measurement(Cluster cluster, ClientEndpoint endpoint, NodeDialer dialer, Limits limits) {
+        this(cluster, endpoint, dialer, limits, Pace.DEFAULT);
     }
 
-    Measurement(Cluster cluster, ClientEndpoint door, NodeDialer dialer, Limits limits, Pace pace) {
+    Measurement(
+            Cluster cluster, ClientEndpoint endpoint, NodeDialer dialer, Limits limits, Pace pace) {
         this.cluster = cluster;
-        this.door = door;
+        this.endpoint = endpoint;
         this.limits = limits;
         this.pace = pace;
-        this.route = new RouteVerifier(cluster.name(), door, dialer, pace, waits);
-        this.scratch = new ScratchTableOwner(door, dialer, pace, waits, route);
-        this.writers = new WriterGroup(door, dialer, pace, waits);
+        this.route = new RouteVerifier(cluster.name(), endpoint, dialer, pace, waits);
+        this.scratch = new ScratchTableOwner(endpoint, dialer, pace, waits, route);
+        this.writers = new WriterGroup(endpoint, dialer, pace, waits);
     }
 
     /**
@@ -107,7 +108,7 @@ public final class Measurement {
         return new MeasuredSwitchover(
                 problems.isEmpty(),
                 problems.stream().map(MeasuredSwitchover::toSingleLine).toList(),
-                door.toString(),
+                endpoint.toString(),
                 limits,
                 request,
                 clients,
@@ -115,11 +116,11 @@ public final class Measurement {
                 scratch.remainingName());
     }
 
-    private String whatOfTheOrder(boolean untold) {
+    private String whatOfTheOrder(boolean unreported) {
         if (!sent) {
             return "; no switchover was requested";
         }
-        return untold && (request == null || !request.hasEnded())
+        return unreported && (request == null || !request.hasEnded())
                 ? "; the switchover may still be running, see: pgbaton status"
                 : "";
     }

@@ -23,7 +23,7 @@ record Pace(
         Duration comeback,
         Duration patience) {
 
-    static final Pace USUAL =
+    static final Pace DEFAULT =
             new Pace(
                     Duration.ofMillis(10),
                     Duration.ofMillis(100),

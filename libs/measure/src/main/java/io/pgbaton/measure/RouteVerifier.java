@@ -10,15 +10,16 @@ import org.jspecify.annotations.Nullable;
 final class RouteVerifier {
 
     private final String cluster;
-    private final ClientEndpoint door;
+    private final ClientEndpoint endpoint;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
     private @Nullable String synchronousCommit;
 
-    RouteVerifier(String cluster, ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits) {
+    RouteVerifier(
+            String cluster, ClientEndpoint endpoint, NodeDialer dialer, Pace pace, Waits waits) {
         this.cluster = cluster;
-        this.door = door;
+        this.endpoint = endpoint;
         this.dialer = dialer;
         this.pace = pace;
         this.waits = waits;
@@ -40,11 +41,12 @@ final class RouteVerifier {
     ScratchTable.Found writeAndVerify(ScratchTable table, WatchedPrimary primary) {
         TimelinePosition before = awaitPosition(primary);
         ScratchTable.Found found;
-        try (Session session = door.open(dialer)) {
+        try (Session session = endpoint.open(dialer)) {
             found = table.writeAndReadBack(session);
         } catch (NodeException e) {
             throw new MeasurementException(
-                    "cannot write and read back through %s: %s".formatted(door, e.getMessage()), e);
+                    "cannot write and read back through %s: %s".formatted(endpoint, e.getMessage()),
+                    e);
         }
         synchronousCommit = found.synchronousCommit();
         Optional<String> other = found.place().mismatchWithEarlier(before, primary.node());
@@ -102,6 +104,6 @@ final class RouteVerifier {
     MeasurementException wrongRoute(WatchedPrimary primary, String why) {
         return new MeasurementException(
                 "%s does not route to %s, the primary of %s: %s"
-                        .formatted(door, primary.node(), cluster, why));
+                        .formatted(endpoint, primary.node(), cluster, why));
     }
 }

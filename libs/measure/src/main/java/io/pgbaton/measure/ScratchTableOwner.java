@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScratchTableOwner {
 
-    private final ClientEndpoint door;
+    private final ClientEndpoint endpoint;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
@@ -22,8 +22,12 @@ final class ScratchTableOwner {
     private @Nullable ScratchTable created;
 
     ScratchTableOwner(
-            ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits, RouteVerifier route) {
-        this.door = door;
+            ClientEndpoint endpoint,
+            NodeDialer dialer,
+            Pace pace,
+            Waits waits,
+            RouteVerifier route) {
+        this.endpoint = endpoint;
         this.dialer = dialer;
         this.pace = pace;
         this.waits = waits;
@@ -36,15 +40,15 @@ final class ScratchTableOwner {
      */
     ScratchTable create(WatchedPrimary primary) {
         TimelinePosition seen = route.awaitPosition(primary);
-        String doing = "log in";
-        try (Session session = door.open(dialer)) {
-            doing = "read the system identifier";
+        String activity = "log in";
+        try (Session session = endpoint.open(dialer)) {
+            activity = "read the system identifier";
             String system = ScratchTable.readSystemIdentifier(session);
             if (!system.equals(seen.system())) {
                 throw route.wrongRoute(
                         primary, TimelinePosition.otherSystem(system, seen, primary.node()));
             }
-            doing = "create a table";
+            activity = "create a table";
             ScratchTable table = ScratchTable.withUniqueName(session);
             waits.sleep(Duration.ZERO);
             created = table;
@@ -55,7 +59,7 @@ final class ScratchTableOwner {
                 created = null;
             }
             throw new MeasurementException(
-                    "cannot %s through %s: %s".formatted(doing, door, e.getMessage()), e);
+                    "cannot %s through %s: %s".formatted(activity, endpoint, e.getMessage()), e);
         }
     }
 
@@ -69,7 +73,7 @@ final class ScratchTableOwner {
         ScratchTable table = created;
         long began = System.nanoTime();
         while (table != null && created != null) {
-            try (Session session = door.open(dialer)) {
+            try (Session session = endpoint.open(dialer)) {
                 table.drop(session);
                 created = null;
             } catch (NodeException e) {

@@ -24,10 +24,10 @@ final class Waits {
     }
 
     /** Polls the condition, and returns whether it became true before the timeout. */
-    boolean await(Duration patience, BooleanSupplier condition) {
+    boolean await(Duration timeout, BooleanSupplier condition) {
         return Wait.every(POLL)
                 .until(
-                        patience,
+                        timeout,
                         () -> {
                             boolean met = condition.getAsBoolean();
                             if (!met) {
@@ -37,8 +37,8 @@ final class Waits {
                         });
     }
 
-    static boolean elapsed(long beganNanos, Duration patience) {
-        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(patience) > 0;
+    static boolean elapsed(long beganNanos, Duration timeout) {
+        return Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(timeout) > 0;
     }
 
     /**

@@ -24,7 +24,7 @@ final class WatchedPrimary {
     private final String node;
     private final List<String> addresses;
     private final StatusReader.Monitors monitors;
-    private final List<String> troubles = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
     WatchedPrimary(Store store, String cluster, StatusReader.Monitors monitors) {
         this.cluster = cluster;
@@ -53,11 +53,11 @@ final class WatchedPrimary {
      * Returns the highest WAL write position that any health-monitor has observed on the primary.
      */
     Optional<TimelinePosition> walPosition() {
-        troubles.clear();
+        problems.clear();
         List<TimelinePosition> seen = new ArrayList<>();
         for (Map.Entry<String, MonitorReport> report : monitors.ask(addresses).entrySet()) {
             if (report.getValue().trouble() != null) {
-                troubles.add(report.getKey() + " " + report.getValue().trouble());
+                problems.add(report.getKey() + " " + report.getValue().trouble());
             }
             report.getValue()
                     .nodes()
@@ -87,6 +87,6 @@ final class WatchedPrimary {
     String notObservedMessage() {
         return "no health-monitor reports the WAL position of the primary %s%s, so the endpoint's routing cannot be verified; see: pgbaton status"
                 .formatted(
-                        node, troubles.isEmpty() ? "" : " (" + String.join(", ", troubles) + ")");
+                        node, problems.isEmpty() ? "" : " (" + String.join(", ", problems) + ")");
     }
 }

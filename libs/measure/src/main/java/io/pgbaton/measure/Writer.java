@@ -23,7 +23,7 @@ final class Writer {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final int id;
-    private final ClientEndpoint door;
+    private final ClientEndpoint endpoint;
     private final NodeDialer dialer;
     private final ScratchTable table;
     private final Pace pace;
@@ -39,9 +39,9 @@ final class Writer {
      *
      * @param id the writer's number, starting at 1
      */
-    Writer(int id, ClientEndpoint door, NodeDialer dialer, ScratchTable table, Pace pace) {
+    Writer(int id, ClientEndpoint endpoint, NodeDialer dialer, ScratchTable table, Pace pace) {
         this.id = id;
-        this.door = door;
+        this.endpoint = endpoint;
         this.dialer = dialer;
         this.table = table;
         this.pace = pace;
@@ -98,7 +98,7 @@ final class Writer {
         Session open = session;
         try {
             if (open == null) {
-                open = door.open(dialer);
+                open = endpoint.open(dialer);
                 session = open;
             }
             if (!open.isOpen()) {

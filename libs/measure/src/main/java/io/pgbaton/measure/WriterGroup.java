@@ -11,14 +11,14 @@ final class WriterGroup {
 
     private static final int WRITERS = 4;
 
-    private final ClientEndpoint door;
+    private final ClientEndpoint endpoint;
     private final NodeDialer dialer;
     private final Pace pace;
     private final Waits waits;
     private final List<Writer> writers = new ArrayList<>();
 
-    WriterGroup(ClientEndpoint door, NodeDialer dialer, Pace pace, Waits waits) {
-        this.door = door;
+    WriterGroup(ClientEndpoint endpoint, NodeDialer dialer, Pace pace, Waits waits) {
+        this.endpoint = endpoint;
         this.dialer = dialer;
         this.pace = pace;
         this.waits = waits;
@@ -32,7 +32,7 @@ final class WriterGroup {
     void start(ScratchTable table) {
         long began = System.nanoTime();
         IntStream.rangeClosed(1, WRITERS)
-                .forEach(id -> writers.add(new Writer(id, door, dialer, table, pace)));
+                .forEach(id -> writers.add(new Writer(id, endpoint, dialer, table, pace)));
         writers.forEach(Writer::start);
         boolean known =
                 waits.await(
@@ -44,12 +44,12 @@ final class WriterGroup {
         if (failure.isPresent()) {
             throw new MeasurementException(
                     "writes through %s already fail before the switchover: %s"
-                            .formatted(door, failure.get().error()));
+                            .formatted(endpoint, failure.get().error()));
         }
         if (!known) {
             throw new MeasurementException(
                     "writes through %s already block before the switchover; check that the pool can serve %s more clients"
-                            .formatted(door, WRITERS));
+                            .formatted(endpoint, WRITERS));
         }
     }
 

@@ -186,8 +186,8 @@ class MeasurementTest {
         assertThat(tableThere).isFalse();
     }
 
-    private void move(Runnable door) {
-        door.run();
+    private void move(Runnable endpoint) {
+        endpoint.run();
         watched = place("71", 2, "0/900");
         store.put(Key.topology("orders"), sealed("pg2", 2))
                 .put(KEY, asked().running(new Epoch(2), REPORT).ended(sealed("pg2", 2), null));
@@ -205,7 +205,7 @@ class MeasurementTest {
         return NOON;
     }
 
-    private Measurement measurement(Duration patience) {
+    private Measurement measurement(Duration maxWait) {
         return new Measurement(
                 new Measurement.Cluster("orders", store, addresses -> monitors(), this::now),
                 new ClientEndpoint(
@@ -214,7 +214,7 @@ class MeasurementTest {
                                 null)),
                 (address, login, timeout) -> new Behind(),
                 new Limits(null, 0),
-                new Pace(MOMENT, MOMENT, LONG, MOMENT, MOMENT, patience, patience));
+                new Pace(MOMENT, MOMENT, LONG, MOMENT, MOMENT, maxWait, maxWait));
     }
 
     private MeasuredSwitchover run(Measurement measurement) {

@@ -39,7 +39,8 @@ final class AutoConf {
                     "default_transaction_read_only");
 
     /** The records that describe this node rather than the cluster. */
-    private static final Set<String> OWN = Set.of(ManagedParameters.SETTING, StartOverride.SETTING);
+    private static final Set<String> NODE_SETTINGS =
+            Set.of(ManagedParameters.SETTING, StartOverride.SETTING);
 
     private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -87,7 +88,8 @@ final class AutoConf {
     }
 
     private static boolean managed(String name) {
-        return (name.startsWith("pgbaton.") && !OWN.contains(name)) || MANAGED.contains(name);
+        return (name.startsWith("pgbaton.") && !NODE_SETTINGS.contains(name))
+                || MANAGED.contains(name);
     }
 
     @Nullable String get(String name) {

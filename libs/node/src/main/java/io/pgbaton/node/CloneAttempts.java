@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 record CloneAttempts(Path file, String scope) {
 
-    static final int MOST = 2;
+    static final int MAX_ATTEMPTS = 2;
 
     /**
      * @param last the record of the node's latest rejoin in this epoch
@@ -45,7 +45,7 @@ record CloneAttempts(Path file, String scope) {
     }
 
     boolean allowsOneMore() {
-        return count() < MOST;
+        return count() < MAX_ATTEMPTS;
     }
 
     /**
@@ -57,7 +57,7 @@ record CloneAttempts(Path file, String scope) {
         if (!allowsOneMore()) {
             throw new PreparationException(
                     "automatic recloning has stopped, because the last %d base backups failed or could not follow the primary; correct the cause that this node's log shows, such as a low max_slot_wal_keep_size, and then run the command with --reclone, or delete %s"
-                            .formatted(MOST, file));
+                            .formatted(MAX_ATTEMPTS, file));
         }
     }
 
@@ -66,7 +66,7 @@ record CloneAttempts(Path file, String scope) {
         try {
             DataFiles.writeAndSync(
                     file,
-                    (scope + " " + Math.min(MOST, count() + attempts) + "\n")
+                    (scope + " " + Math.min(MAX_ATTEMPTS, count() + attempts) + "\n")
                             .getBytes(StandardCharsets.US_ASCII));
         } catch (IOException e) {
             throw DataFiles.failure("write", file, e);

@@ -29,7 +29,7 @@ record CloneCatchUp(
     private static final int SHARE = 4;
 
     /** A later recovery target must be past the end of the previous round. */
-    private static final int FEWEST_SEGMENTS = 3;
+    private static final int MIN_SEGMENTS = 3;
 
     /** Runs its arguments until its input is closed, which also happens if this process dies. */
     private static final String UNTIL_END_OF_INPUT =
@@ -50,7 +50,7 @@ record CloneCatchUp(
             long segmentSize = Files.size(backlog.getFirst());
             long tolerated =
                     Math.max(
-                            FEWEST_SEGMENTS,
+                            MIN_SEGMENTS,
                             (Long.parseLong(settings[0]) << 20) / SHARE / segmentSize);
             if (backlog.size() > tolerated) {
                 replayWhileReceiving(
@@ -119,13 +119,13 @@ record CloneCatchUp(
     private boolean replayTo(String target, List<String> sizes) throws IOException {
         Path sockets = Files.createTempDirectory("pgbaton");
         Path signal = data.resolve("recovery.signal");
-        List<String> words = new ArrayList<>(List.of(tools.program("postgres")));
-        words.addAll(SeparateConfiguration.optionsForMovedData(data));
-        words.addAll(sizes);
+        List<String> command = new ArrayList<>(List.of(tools.program("postgres")));
+        command.addAll(SeparateConfiguration.optionsForMovedData(data));
+        command.addAll(sizes);
         tools.readControlFile(data)
                 .limits()
-                .forEach((name, value) -> words.add("--" + name + "=" + value));
-        words.addAll(
+                .forEach((name, value) -> command.add("--" + name + "=" + value));
+        command.addAll(
                 List.of(
                         target,
                         "--recovery_target_action=shutdown",
@@ -147,7 +147,7 @@ record CloneCatchUp(
                         "--ident_file=/dev/null"));
         DataFiles.writeAndSync(signal, new byte[0]);
         try {
-            return PostgresTools.run(words) && tools.readControlFile(data).isShutDown();
+            return PostgresTools.run(command) && tools.readControlFile(data).isShutDown();
         } finally {
             Files.deleteIfExists(signal);
             Files.deleteIfExists(data.resolve("postmaster.opts"));

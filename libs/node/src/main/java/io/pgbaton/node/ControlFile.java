@@ -43,8 +43,8 @@ record ControlFile(
         Map<String, String> lines = new HashMap<>();
         text.lines()
                 .map(line -> line.split(":", 2))
-                .filter(words -> words.length == 2)
-                .forEach(words -> lines.put(words[0].strip(), words[1].strip()));
+                .filter(command -> command.length == 2)
+                .forEach(command -> lines.put(command[0].strip(), command[1].strip()));
         Map<String, Integer> limits = new HashMap<>();
         LIMITS.forEach((name, setting) -> limits.put(setting, number(lines, name)));
         return new ControlFile(

@@ -22,7 +22,7 @@ final class CopySource {
      * @param known the identified servers; null if servers are not identified
      */
     static Optional<String> objection(
-            @Nullable KnownServers known, String source, PostgresTools binaries) {
+            @Nullable KnownServers known, String source, PostgresTools tools) {
         if (known == null) {
             return Optional.empty();
         }
@@ -31,7 +31,7 @@ final class CopySource {
         // psql does not report the address that it connected to.
         ServerInstance recorded = known.server(source);
         String peer = recorded == null ? "" : recorded.peer();
-        return binaries.select(ServerFactsQuery.SQL, node, spec)
+        return tools.select(ServerFactsQuery.SQL, node, spec)
                 .map(
                         row ->
                                 known.rejectionReason(

@@ -25,14 +25,14 @@ final class DataDeletion {
     void deleteDataAndWorkingDirectories() {
         directory.requireStopped();
         directory.working().moveAside();
-        for (Path folder :
+        for (Path dir :
                 List.of(
                         paths.work(),
                         paths.previousData(),
                         paths.staging(),
                         paths.upgradeOutput(),
                         paths.ownFiles())) {
-            DataFiles.deleteRecursively(folder);
+            DataFiles.deleteRecursively(dir);
         }
     }
 

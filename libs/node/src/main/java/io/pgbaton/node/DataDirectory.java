@@ -125,13 +125,13 @@ final class DataDirectory {
     /**
      * Runs the action while holding the data directory's lock.
      *
-     * @param tell receives a message if another run holds the lock
+     * @param report receives a message if another run holds the lock
      * @return the action's result; false if another run holds the lock
      */
-    boolean withLock(Consumer<String> tell, BooleanSupplier action) {
+    boolean withLock(Consumer<String> report, BooleanSupplier action) {
         Optional<DataDirectoryLock> lock = lock();
         if (lock.isEmpty()) {
-            tell.accept("is waiting: another run of node prepare is using its data directory");
+            report.accept("is waiting: another run of node prepare is using its data directory");
             return false;
         }
         try (DataDirectoryLock _ = lock.get()) {
@@ -166,11 +166,11 @@ final class DataDirectory {
                         .filter(Files::exists)
                         .map(Path::toString)
                         .toList();
-        String trouble =
+        String problem =
                 data
                         + " is missing, because an earlier run was interrupted; the data is in "
                         + there;
-        return trouble
+        return problem
                 + ". Do not start a server on any of these; run the command again once the cluster has a primary (a sealed epoch)";
     }
 
@@ -249,8 +249,8 @@ final class DataDirectory {
      */
     Promise promise() {
         Promise promise = Promise.NONE;
-        for (Path folder : List.of(data, paths.ownFiles())) {
-            promise = promise.max(DataFiles.readPromise(folder));
+        for (Path directory : List.of(data, paths.ownFiles())) {
+            promise = promise.max(DataFiles.readPromise(directory));
         }
         return promise;
     }

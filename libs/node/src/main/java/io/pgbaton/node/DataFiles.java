@@ -19,16 +19,16 @@ final class DataFiles {
     private DataFiles() {}
 
     /** Deletes a directory recursively, if it exists. */
-    static void deleteRecursively(Path folder) {
-        if (!Files.exists(folder)) {
+    static void deleteRecursively(Path directory) {
+        if (!Files.exists(directory)) {
             return;
         }
-        try (Stream<Path> paths = Files.walk(folder)) {
+        try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            throw failure("delete", folder, e);
+            throw failure("delete", directory, e);
         }
     }
 
@@ -46,13 +46,13 @@ final class DataFiles {
     }
 
     /** Reads a directory's {@code postgresql.auto.conf}. A missing file has no settings. */
-    static AutoConf readAutoConf(Path folder) {
+    static AutoConf readAutoConf(Path directory) {
         try {
-            return AutoConf.read(folder.resolve(AUTO_CONF));
+            return AutoConf.read(directory.resolve(AUTO_CONF));
         } catch (NoSuchFileException e) {
             return AutoConf.parse("");
         } catch (IOException e) {
-            throw failure("read", folder.resolve(AUTO_CONF), e);
+            throw failure("read", directory.resolve(AUTO_CONF), e);
         }
     }
 
@@ -74,8 +74,8 @@ final class DataFiles {
     }
 
     /** Reads the promise from a directory's {@code postgresql.auto.conf}. */
-    static Promise readPromise(Path folder) {
-        return Promise.parse(readAutoConf(folder).get(Promise.SETTING));
+    static Promise readPromise(Path directory) {
+        return Promise.parse(readAutoConf(directory).get(Promise.SETTING));
     }
 
     /** Returns the error for a failed file operation. */

@@ -41,7 +41,7 @@ record DataOwner(int user, int group) {
             if (user == 0 || !Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
                 return OptionalInt.empty();
             }
-            List<String> words =
+            List<String> command =
                     new ArrayList<>(
                             List.of(
                                     "setpriv",
@@ -50,10 +50,10 @@ record DataOwner(int user, int group) {
                                     "--init-groups",
                                     "--"));
             String own = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.UTF_8);
-            words.addAll(List.of(own.split("\0")));
+            command.addAll(List.of(own.split("\0")));
             // libpq searches HOME for certificates, and fails if it cannot read that directory.
             Process again =
-                    new Subprocess(words)
+                    new Subprocess(command)
                             .withoutVariables("HOME"::equals)
                             .inputFrom(Redirect.INHERIT)
                             .outputTo(Redirect.INHERIT)

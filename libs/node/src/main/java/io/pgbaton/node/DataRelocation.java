@@ -52,8 +52,8 @@ final class DataRelocation {
      *
      * @throws PreparationException if it contains one
      */
-    static void requireNoMountPointIn(Path folder) {
-        mountPointIn(folder, mountPoints())
+    static void requireNoMountPointIn(Path directory) {
+        mountPointIn(directory, mountPoints())
                 .ifPresent(
                         point -> {
                             throw new PreparationException(
@@ -66,8 +66,8 @@ final class DataRelocation {
     /**
      * @param points the mount points, as {@code mountinfo} lists them
      */
-    static Optional<String> mountPointIn(Path folder, List<String> points) {
-        String above = escapedRealPath(folder) + "/";
+    static Optional<String> mountPointIn(Path directory, List<String> points) {
+        String above = escapedRealPath(directory) + "/";
         return points.stream().filter(point -> point.startsWith(above)).findFirst();
     }
 
@@ -82,12 +82,12 @@ final class DataRelocation {
     }
 
     /** Returns the directory's real path, escaped as in {@code mountinfo}. */
-    private static String escapedRealPath(Path folder) {
+    private static String escapedRealPath(Path directory) {
         try {
-            Path real = Files.exists(folder) ? folder.toRealPath() : folder;
+            Path real = Files.exists(directory) ? directory.toRealPath() : directory;
             return real.toString().replace("\\", "\\134").replace(" ", "\\040");
         } catch (IOException e) {
-            throw new PreparationException("cannot read " + folder + ": " + e, e);
+            throw new PreparationException("cannot read " + directory + ": " + e, e);
         }
     }
 
@@ -165,14 +165,14 @@ final class DataRelocation {
         return name.startsWith(UNCOPIED) || name.equals("lost+found");
     }
 
-    private static List<Path> contents(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> contents(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(path -> !isForeignEntry(path)).toList();
         }
     }
 
-    private static void move(Path path, Path folder) throws IOException {
-        Files.move(path, folder.resolve(path.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    private static void move(Path path, Path directory) throws IOException {
+        Files.move(path, directory.resolve(path.getFileName()), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static void sync(Path path) throws IOException {

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /**
  * Collects what {@link StartWithoutEtcd} needs from the data directory and from the other nodes.
  */
-record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) {
+record EtcdOutage(String node, DataDirectory directory, PostgresTools tools) {
 
     private static final int FACTS_COLUMNS = 7;
 
@@ -36,10 +36,10 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
      *
      * @param failure why etcd is unavailable
      */
-    boolean mayStart(String failure, Instant now, Consumer<String> tell) {
+    boolean mayStart(String failure, Instant now, Consumer<String> report) {
         Decision decision = decide();
         if (decision.result() == Result.ALLOWED) {
-            tell.accept("starts without etcd (%s): %s".formatted(failure, decision.why()));
+            report.accept("starts without etcd (%s): %s".formatted(failure, decision.why()));
             return true;
         }
         Optional<StartOverride> override =
@@ -49,7 +49,7 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
                                 given ->
                                         decision.result() == Result.UNPROVEN
                                                 && given.appliesTo(node, directory.promise(), now));
-        tell.accept(
+        report.accept(
                 override.map(
                                 given ->
                                         "starts without etcd although %s, as %s has allowed: %s"
@@ -111,9 +111,7 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
     /** An adoption leaves a setting in postgresql.conf if it already has the right value there. */
     private String setting(AutoConf conf, String name) {
         String value = conf.get(name);
-        return value != null
-                ? value
-                : SeparateConfiguration.setting(name, directory.data(), binaries);
+        return value != null ? value : SeparateConfiguration.setting(name, directory.data(), tools);
     }
 
     /** Binds a socket, because the list of interfaces lacks most loopback addresses. */
@@ -141,7 +139,7 @@ record EtcdOutage(String node, DataDirectory directory, PostgresTools binaries) 
     }
 
     private Optional<ServerFacts> queryFacts(LocalTopology.Address address) {
-        return binaries.select(ServerFactsQuery.SQL, address.conninfo(), QUERY_LIMIT)
+        return tools.select(ServerFactsQuery.SQL, address.conninfo(), QUERY_LIMIT)
                 .map(row -> List.of(row.strip().split("\\|", -1)))
                 .filter(columns -> columns.size() == FACTS_COLUMNS)
                 .map(columns -> ServerFactsQuery.parse(columns, ""));

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * without replaying it, and can then still follow the new primary (docs/design/failover.md, "Held
  * standbys").
  */
-record HeldData(String node, DataDirectory directory, PostgresTools binaries) {
+record HeldData(String node, DataDirectory directory, PostgresTools tools) {
 
     private static final String AUTO_CONF = "postgresql.auto.conf";
 
@@ -37,7 +37,7 @@ record HeldData(String node, DataDirectory directory, PostgresTools binaries) {
         return !spec.nodeOrThrow(node).promotable()
                 || List.of(SlotNames.KEEP_PAUSE, SlotNames.PAST_FORK).contains(mark)
                 || SeparateConfiguration.setting(
-                                "recovery_min_apply_delay", directory.data(), binaries)
+                                "recovery_min_apply_delay", directory.data(), tools)
                         .matches("[1-9]\\d*");
     }
 
@@ -63,7 +63,7 @@ record HeldData(String node, DataDirectory directory, PostgresTools binaries) {
      */
     void cutAtForks(Preparation.EtcdState known, Consumer<String> report) {
         Path data = directory.data();
-        ControlFile control = binaries.tryReadControlFile(data).orElse(null);
+        ControlFile control = tools.tryReadControlFile(data).orElse(null);
         List<Fork> forks = DivergedWal.forks(known, Epoch.NONE);
         Topology topology = known.topology();
         if (control == null

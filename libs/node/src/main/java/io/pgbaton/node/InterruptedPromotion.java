@@ -34,11 +34,11 @@ final class InterruptedPromotion {
     }
 
     /** Returns whether a promotion had started but had not yet taken effect. */
-    boolean isDetected(PostgresTools binaries) {
+    boolean isDetected(PostgresTools tools) {
         if (directory.isStandby() || !Files.exists(directory.data().resolve("PG_VERSION"))) {
             return false;
         }
-        ControlFile control = binaries.readControlFile(directory.data());
+        ControlFile control = tools.readControlFile(directory.data());
         return control.state().equals(RECOVERING) && control.timeline() <= fork.timeline();
     }
 

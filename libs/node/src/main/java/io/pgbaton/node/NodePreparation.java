@@ -20,7 +20,7 @@ public final class NodePreparation {
     private final PreparationContext context;
     private final PrepareOptions options;
     private final Consumer<String> progress;
-    private String told = "";
+    private String reported = "";
 
     /**
      * @param progress receives clauses about the node, such as "is waiting: ...", without
@@ -130,8 +130,8 @@ public final class NodePreparation {
     }
 
     private void tell(String what) {
-        if (!what.equals(told)) {
-            told = what;
+        if (!what.equals(reported)) {
+            reported = what;
             progress.accept(what);
         }
     }

@@ -33,15 +33,15 @@ final class NodeRejoin {
     private final PrepareOptions options;
     private final PreparationPlanner planner;
     private final SitePreparationSteps site;
-    private final Consumer<String> tell;
+    private final Consumer<String> report;
     private final String node;
-    private final PostgresTools binaries;
+    private final PostgresTools tools;
     private final StandbyLimits limits;
     private Rejoin.@Nullable Lost lost;
     private int rewindRetries;
 
     /**
-     * @param tell receives progress messages
+     * @param report receives progress messages
      */
     NodeRejoin(
             PreparationContext context,
@@ -50,17 +50,17 @@ final class NodeRejoin {
             PrepareOptions options,
             PreparationPlanner planner,
             SitePreparationSteps site,
-            Consumer<String> tell) {
+            Consumer<String> report) {
         this.context = context;
         this.store = store;
         this.directory = directory;
         this.options = options;
         this.planner = planner;
         this.site = site;
-        this.tell = tell;
+        this.report = report;
         this.node = options.node();
-        this.binaries = options.newBinaries();
-        this.limits = new StandbyLimits(binaries, tell);
+        this.tools = options.newBinaries();
+        this.limits = new StandbyLimits(tools, report);
     }
 
     /**
@@ -70,7 +70,7 @@ final class NodeRejoin {
      */
     boolean becomeStandby(Preparation.BecomeStandby follow) {
         return directory.withLock(
-                tell,
+                report,
                 () -> {
                     // Check again under the lock, so that work that another run has just finished
                     // is not repeated.
@@ -83,22 +83,22 @@ final class NodeRejoin {
         ClusterSpec spec = plan.spec();
         String primary = follow.primary();
         Epoch epoch = follow.epoch();
-        if (!binaries.acceptsReplicationRole(spec.nodeOrThrow(primary), spec)) {
-            tell.accept(noAnswer(primary));
+        if (!tools.acceptsReplicationRole(spec.nodeOrThrow(primary), spec)) {
+            report.accept(noAnswer(primary));
             return false;
         }
-        Optional<String> unidentified = CopySource.objection(plan.servers(), primary, binaries);
+        Optional<String> unidentified = CopySource.objection(plan.servers(), primary, tools);
         if (unidentified.isPresent()) {
-            tell.accept("is waiting: " + unidentified.get());
+            report.accept("is waiting: " + unidentified.get());
             return false;
         }
         if (!options.reclone()) {
-            new SystemIdentifierCheck(binaries)
+            new SystemIdentifierCheck(tools)
                     .check(node, directory.data(), spec.nodeOrThrow(primary), spec);
         }
-        tell.accept("is becoming a standby of " + primary + " in epoch " + epoch);
+        report.accept("is becoming a standby of " + primary + " in epoch " + epoch);
         try (RejoinReporter _ =
-                new RejoinReporter(store, Key.rejoining(spec.name(), node), binaries::progress)) {
+                new RejoinReporter(store, Key.rejoining(spec.name(), node), tools::progress)) {
             if (directory.empty()) {
                 return cloneIntoEmptyDirectory(follow, plan);
             }
@@ -121,7 +121,7 @@ final class NodeRejoin {
                 SlotNames.of(follow.epoch(), node),
                 CloneAttempts.of(directory.paths().cloneAttempts(), follow.epoch(), last),
                 options.reclone(),
-                binaries);
+                tools);
     }
 
     /**
@@ -137,7 +137,7 @@ final class NodeRejoin {
         directory.working().moveAside();
         OldPrimaryData old =
                 new OldPrimaryData(
-                        node, directory.paths().work(), directory.working().volumes(), binaries);
+                        node, directory.paths().work(), directory.working().volumes(), tools);
         SiteRecord.BranchPoint left = plan.left();
         if (lost == null) {
             // Count only once, because a rewind removes this WAL.
@@ -146,7 +146,7 @@ final class NodeRejoin {
                                     ? old.countLostWal(plan.known(), follow)
                                     : site.countLostWal(left))
                             .orElse(null);
-            tell.accept(
+            report.accept(
                     "is discarding the WAL that no other node has: "
                             + (lost == null ? "amount unknown" : lost));
         }
@@ -163,11 +163,11 @@ final class NodeRejoin {
             case OldPrimaryData.Replaced replaced -> how = replaced.how();
             case OldPrimaryData.Retry _ -> {
                 rewindRetries++;
-                tell.accept("repeats the rewind, which failed before it changed any data");
+                report.accept("repeats the rewind, which failed before it changed any data");
                 return false;
             }
             case OldPrimaryData.Waiting waiting -> {
-                tell.accept(waiting.reason());
+                report.accept(waiting.reason());
                 return false;
             }
         }
@@ -186,7 +186,7 @@ final class NodeRejoin {
                         now(),
                         false,
                         kept.map(Path::toString).orElse(null)));
-        tell.accept(how.label() + "; starts as a standby of " + primary);
+        report.accept(how.label() + "; starts as a standby of " + primary);
         return true;
     }
 
@@ -201,7 +201,7 @@ final class NodeRejoin {
         ClusterSpec spec = plan.spec();
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
         FirstCopy copy = new FirstCopy(directory.data());
-        tell.accept("has no data; taking a base backup of " + source.name());
+        report.accept("has no data; taking a base backup of " + source.name());
         copy.take(cloneOf(follow, spec));
         if (planner.replanIfUnchanged(follow).isEmpty()) {
             copy.discard();
@@ -209,10 +209,10 @@ final class NodeRejoin {
         }
         // An operator may have deleted the remains of an interrupted rewind, but not their flag
         // file.
-        new OldPrimaryData(node, directory.paths().work(), Volumes.NONE, binaries).unmark();
+        new OldPrimaryData(node, directory.paths().work(), Volumes.NONE, tools).unmark();
         copy.install(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, null, now(), false));
-        tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
+        report.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
         return true;
     }
 
@@ -229,11 +229,11 @@ final class NodeRejoin {
         if (!options.mayReclone(spec)) {
             String needed =
                     " needs this node as a standby before it can accept writes; run the command with --reclone to clone it";
-            tell.accept("is waiting: " + follow.primary() + needed);
+            report.accept("is waiting: " + follow.primary() + needed);
             return false;
         }
         ClusterSpec.Node source = spec.nodeOrThrow(follow.primary());
-        if (!binaries.baseBackup(
+        if (!tools.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             String untouched = " failed, and this node's data is unchanged; run the command again";
             throw new PreparationException("the base backup of " + source.name() + untouched);
@@ -244,12 +244,12 @@ final class NodeRejoin {
         }
         directory.replacement().replaceWithStagedCopy();
         OldPrimaryData old =
-                new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, binaries);
+                new OldPrimaryData(node, directory.paths().previousData(), Volumes.NONE, tools);
         lost = old.countLostWal(current.get().known(), follow).orElse(null);
         directory.working().moveIntoPlace(settings(plan, follow));
         recordInEtcd(new Rejoin(node, follow.epoch(), Rejoin.How.RECLONED, lost, now(), false));
-        tell.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
-        tell.accept(
+        report.accept(Rejoin.How.RECLONED.label() + "; starts as a standby of " + follow.primary());
+        report.accept(
                 "keeps its previous data in "
                         + directory.paths().previousData()
                         + " until you delete it");
@@ -283,7 +283,7 @@ final class NodeRejoin {
             Key<Rejoin> key = Key.rejoin(context.cluster(store), rejoin.epoch(), node);
             ConfirmedWrite.put(store, key, store.get(key), rejoin);
         } catch (StoreUnavailable e) {
-            tell.accept("could not record in etcd that it was " + rejoin.how().label());
+            report.accept("could not record in etcd that it was " + rejoin.how().label());
         }
     }
 

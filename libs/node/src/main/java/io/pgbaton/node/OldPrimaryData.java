@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param work the path to which the directory was moved for this work
  * @param volumes its external tablespace and WAL directories
  */
-record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools binaries) {
+record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools tools) {
 
     /** The result of an attempt to replace the data. */
     sealed interface Result {}
@@ -49,7 +49,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
         }
         int timeline = newest.getAsInt();
         return DivergedWal.endBeforeFork(timeline, DivergedWal.forks(known, follow.epoch()))
-                .flatMap(from -> binaries.countLostWal(wal, timeline, from));
+                .flatMap(from -> tools.countLostWal(wal, timeline, from));
     }
 
     /**
@@ -63,10 +63,10 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
             Preparation.BecomeStandby follow, Clone clone, boolean mayReclone, boolean mayRetry) {
         ClusterSpec spec = clone.spec();
         ClusterSpec.Node source = clone.source();
-        if (!binaries.acceptsReplicationRole(source, spec)) {
+        if (!tools.acceptsReplicationRole(source, spec)) {
             return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
-        RewindTimelines timelines = new RewindTimelines(work, binaries);
+        RewindTimelines timelines = new RewindTimelines(work, tools);
         boolean rewindable =
                 !follow.cloneOnly()
                         && Files.exists(work.resolve("PG_VERSION"))
@@ -85,7 +85,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
             }
             unchanged = outcome == Rewind.Outcome.UNCHANGED;
         }
-        if (!binaries.acceptsReplicationRole(source, spec)) {
+        if (!tools.acceptsReplicationRole(source, spec)) {
             return new Waiting(NodeRejoin.noAnswer(source.name()));
         }
         if (unchanged && mayRetry) {
@@ -133,7 +133,7 @@ record OldPrimaryData(String node, Path work, Volumes volumes, PostgresTools bin
     }
 
     private Rewind.Outcome rewind(ClusterSpec.Node source, ClusterSpec spec) {
-        Rewind rewind = new Rewind(work, binaries);
+        Rewind rewind = new Rewind(work, tools);
         List<SavedSlot> slots = SavedSlot.of(work);
         if (!rewind.completeCrashRecovery()) {
             return Rewind.Outcome.UNCHANGED;

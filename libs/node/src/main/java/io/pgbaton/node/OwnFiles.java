@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class OwnFiles {
 
-    private static final long SMALL = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     /**
      * The entries that PostgreSQL manages, besides directories that begin with pg_. Log files count
@@ -95,10 +95,10 @@ final class OwnFiles {
         }
     }
 
-    private static List<Path> small(Path folder) throws IOException {
+    private static List<Path> small(Path directory) throws IOException {
         List<Path> small = new ArrayList<>();
-        for (Path file : of(folder)) {
-            if (!large(folder.resolve(file))) {
+        for (Path file : of(directory)) {
+            if (!large(directory.resolve(file))) {
                 small.add(file);
             }
         }
@@ -108,13 +108,13 @@ final class OwnFiles {
     private static boolean large(Path file) throws IOException {
         return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                         .size()
-                > SMALL;
+                > MAX_BYTES;
     }
 
     private static void folderOf(Path file) throws IOException {
-        Path folder = file.getParent();
-        if (folder != null) {
-            Files.createDirectories(folder);
+        Path directory = file.getParent();
+        if (directory != null) {
+            Files.createDirectories(directory);
         }
     }
 
@@ -140,22 +140,24 @@ final class OwnFiles {
     private static List<Path> of(Path place) throws IOException {
         List<Path> found = new ArrayList<>();
         // Resolve a symbolic link first, or the walk would visit only the link itself.
-        Path folder = place.toRealPath();
+        Path directory = place.toRealPath();
         Files.walkFileTree(
-                folder,
+                directory,
                 new SimpleFileVisitor<>() {
                     @Override
-                    public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes its) {
-                        return path.equals(folder)
-                                        || !isManagedByPostgres(folder.relativize(path), its)
+                    public FileVisitResult preVisitDirectory(
+                            Path path, BasicFileAttributes attributes) {
+                        return path.equals(directory)
+                                        || !isManagedByPostgres(
+                                                directory.relativize(path), attributes)
                                 ? FileVisitResult.CONTINUE
                                 : FileVisitResult.SKIP_SUBTREE;
                     }
 
                     @Override
-                    public FileVisitResult visitFile(Path path, BasicFileAttributes its) {
-                        Path file = folder.relativize(path);
-                        if (!isManagedByPostgres(file, its)) {
+                    public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
+                        Path file = directory.relativize(path);
+                        if (!isManagedByPostgres(file, attributes)) {
                             found.add(file);
                         }
                         return FileVisitResult.CONTINUE;
@@ -168,10 +170,10 @@ final class OwnFiles {
      * Returns whether PostgreSQL manages this path. Directories and links that begin with pg_ are
      * PostgreSQL's; regular files with that prefix are configuration.
      */
-    private static boolean isManagedByPostgres(Path file, BasicFileAttributes its) {
+    private static boolean isManagedByPostgres(Path file, BasicFileAttributes attributes) {
         String top = file.getName(0).toString();
         return SERVERS.contains(top)
                 || top.startsWith("pgsql_tmp")
-                || top.startsWith("pg_") && !its.isRegularFile();
+                || top.startsWith("pg_") && !attributes.isRegularFile();
     }
 }

@@ -48,15 +48,15 @@ final class PostgresTools {
     /** How long to wait for the remaining output of pg_basebackup after it has exited. */
     private static final Duration OUTPUT_DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    private final @Nullable Path folder;
+    private final @Nullable Path directory;
     private volatile @Nullable Integer copied;
     private volatile String activity = "preparing";
 
     /**
-     * @param folder the directory of the programs; null to find them on the PATH
+     * @param directory the directory of the programs; null to find them on the PATH
      */
-    PostgresTools(@Nullable Path folder) {
-        this.folder = folder;
+    PostgresTools(@Nullable Path directory) {
+        this.directory = directory;
     }
 
     /**
@@ -88,7 +88,7 @@ final class PostgresTools {
     }
 
     private Optional<String> identifySystem(ClusterSpec.Node source, ClusterSpec spec, int column) {
-        List<String> words =
+        List<String> command =
                 List.of(
                         program("psql"),
                         "--no-psqlrc",
@@ -96,7 +96,7 @@ final class PostgresTools {
                         "--tuples-only",
                         "--command=IDENTIFY_SYSTEM",
                         connection(spec, source) + " dbname=postgres replication=true");
-        return runForOutput(words)
+        return runForOutput(command)
                 .flatMap(row -> Stream.of(row.split("\\|", -1)).skip(column).findFirst())
                 .map(String::strip);
     }
@@ -193,7 +193,7 @@ final class PostgresTools {
             ClusterSpec.Node source,
             ClusterSpec spec) {
         announce("cloning");
-        List<String> words =
+        List<String> command =
                 new ArrayList<>(
                         List.of(
                                 program("pg_basebackup"),
@@ -202,12 +202,12 @@ final class PostgresTools {
                                 "--wal-method=stream",
                                 "--checkpoint=fast",
                                 "--progress"));
-        volumes.wal().ifPresent(folder -> words.add("--waldir=" + folder));
+        volumes.wal().ifPresent(directory -> command.add("--waldir=" + directory));
         if (slot != null) {
-            words.addAll(List.of("--slot=" + slot, "--status-interval=1"));
+            command.addAll(List.of("--slot=" + slot, "--status-interval=1"));
         }
         volumes.deleteServerFiles();
-        return runBaseBackup(words);
+        return runBaseBackup(command);
     }
 
     /** Records the work that is beginning, as a phrase for {@link #progress}. */
@@ -227,8 +227,8 @@ final class PostgresTools {
         return copied;
     }
 
-    private boolean runBaseBackup(List<String> words) {
-        Process process = start(words, Redirect.PIPE);
+    private boolean runBaseBackup(List<String> command) {
+        Process process = start(command, Redirect.PIPE);
         Thread reader = Thread.ofVirtual().name("base-backup").start(() -> forwardOutput(process));
         try {
             boolean good = ended(process);
@@ -265,15 +265,16 @@ final class PostgresTools {
      * @param reader has received every line of the output when this method returns
      */
     boolean runWithProgress(
-            List<String> words, Map<String, String> environment, Consumer<String> reader) {
+            List<String> command, Map<String, String> environment, Consumer<String> reader) {
         try {
-            Process process = new Subprocess(words).withVariables(environment).inCLocale().start();
+            Process process =
+                    new Subprocess(command).withVariables(environment).inCLocale().start();
             try (BufferedReader lines = process.inputReader()) {
                 lines.lines().forEach(reader.andThen(this::forward));
             }
             return ended(process);
         } catch (IOException e) {
-            throw cannotRun(words, e);
+            throw cannotRun(command, e);
         } finally {
             copied = null;
         }
@@ -289,7 +290,7 @@ final class PostgresTools {
         if (first.isEmpty()) {
             return Optional.empty();
         }
-        List<String> words =
+        List<String> command =
                 List.of(
                         program("pg_waldump"),
                         "--path=" + wal.path(),
@@ -297,7 +298,7 @@ final class PostgresTools {
                         first.get(),
                         wal.last(first.get()));
         try {
-            Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.PIPE).start();
+            Process process = new Subprocess(command).inCLocale().errorsTo(Redirect.PIPE).start();
             try (BufferedReader lines = process.inputReader();
                     BufferedReader errors = process.errorReader()) {
                 Rejoin.Lost lost = DivergedWal.count(timeline, from, lines.lines());
@@ -314,7 +315,7 @@ final class PostgresTools {
      * data directory. Returns an empty string if it cannot be read.
      */
     String setting(String name, Path data, Path configuration) {
-        List<String> words =
+        List<String> command =
                 List.of(
                         program("postgres"),
                         "-C",
@@ -323,7 +324,7 @@ final class PostgresTools {
                         data.toString(),
                         "-c",
                         "config_file=" + configuration);
-        return runForOutput(words).map(String::strip).orElse("");
+        return runForOutput(command).map(String::strip).orElse("");
     }
 
     /**
@@ -376,28 +377,28 @@ final class PostgresTools {
 
     /** Returns the path or name by which a program of PostgreSQL is run. */
     String program(String name) {
-        return folder == null ? name : folder.resolve(name).toString();
+        return directory == null ? name : directory.resolve(name).toString();
     }
 
     /** Runs a program with this process's standard output, and returns whether it succeeded. */
-    static boolean run(List<String> words) {
-        return run(words, Redirect.INHERIT);
+    static boolean run(List<String> command) {
+        return run(command, Redirect.INHERIT);
     }
 
     /** Runs a program and discards its output, for commands that are retried repeatedly. */
-    private static boolean runQuietly(List<String> words) {
-        return run(words, Redirect.DISCARD);
+    private static boolean runQuietly(List<String> command) {
+        return run(command, Redirect.DISCARD);
     }
 
-    private static boolean run(List<String> words, Redirect output) {
-        return ended(start(words, output));
+    private static boolean run(List<String> command, Redirect output) {
+        return ended(start(command, output));
     }
 
-    private static Process start(List<String> words, Redirect output) {
+    private static Process start(List<String> command, Redirect output) {
         try {
-            return new Subprocess(words).outputTo(output).start();
+            return new Subprocess(command).outputTo(output).start();
         } catch (IOException e) {
-            throw cannotRun(words, e);
+            throw cannotRun(command, e);
         }
     }
 
@@ -410,33 +411,34 @@ final class PostgresTools {
     }
 
     /** Runs a program in the C locale and returns its standard output, or empty if it failed. */
-    private static Optional<String> runForOutput(List<String> words) {
-        return runForOutput(words, null);
+    private static Optional<String> runForOutput(List<String> command) {
+        return runForOutput(command, null);
     }
 
     /**
      * Runs a program like {@link #runForOutput(List)}, and kills it after the time limit, if there
      * is one.
      */
-    private static Optional<String> runForOutput(List<String> words, @Nullable Duration limit) {
+    private static Optional<String> runForOutput(List<String> command, @Nullable Duration limit) {
         try {
-            Process process = new Subprocess(words).inCLocale().errorsTo(Redirect.DISCARD).start();
+            Process process =
+                    new Subprocess(command).inCLocale().errorsTo(Redirect.DISCARD).start();
             if (limit != null) {
                 CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
                         .execute(process.toHandle()::destroyForcibly);
             }
-            String said =
+            String output =
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return Subprocess.await(process) == 0 ? Optional.of(said) : Optional.empty();
+            return Subprocess.await(process) == 0 ? Optional.of(output) : Optional.empty();
         } catch (IOException e) {
-            throw cannotRun(words, e);
+            throw cannotRun(command, e);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
     }
 
-    static PreparationException cannotRun(List<String> words, IOException e) {
-        String program = words.getFirst();
+    static PreparationException cannotRun(List<String> command, IOException e) {
+        String program = command.getFirst();
         return new PreparationException(
                 "cannot run "
                         + program

@@ -37,28 +37,28 @@ final class PreparationLoop {
     private final Store store;
     private final DataDirectory directory;
     private final PrepareOptions options;
-    private final Consumer<String> tell;
+    private final Consumer<String> report;
     private final PreparationPlanner planner;
     private final NodeRejoin rejoin;
 
     /**
-     * @param tell receives progress messages
+     * @param report receives progress messages
      */
     PreparationLoop(
             PreparationContext context,
             Store store,
             DataDirectory directory,
             PrepareOptions options,
-            Consumer<String> tell) {
+            Consumer<String> report) {
         this.context = context;
         this.store = store;
         this.directory = directory;
         this.options = options;
-        this.tell = tell;
+        this.report = report;
         SitePreparationSteps site =
-                new SitePreparationSteps(options.node(), directory, options.newBinaries(), tell);
+                new SitePreparationSteps(options.node(), directory, options.newBinaries(), report);
         this.planner = new PreparationPlanner(context, store, directory, options, site);
-        this.rejoin = new NodeRejoin(context, store, directory, options, planner, site, tell);
+        this.rejoin = new NodeRejoin(context, store, directory, options, planner, site, report);
     }
 
     /** Prepares the data directory, waiting as long as necessary. */
@@ -66,10 +66,10 @@ final class PreparationLoop {
         String named = context.namedCluster();
         RestoreStep restoration =
                 new RestoreStep(
-                        options.node(), directory, options.newBinaries(), context.clock(), tell);
+                        options.node(), directory, options.newBinaries(), context.clock(), report);
         UpgradeStep upgrade =
                 new UpgradeStep(
-                        options.node(), directory, options.newBinaries(), context.clock(), tell);
+                        options.node(), directory, options.newBinaries(), context.clock(), report);
         while (true) {
             UpgradeStep.Turn turn;
             try {
@@ -77,7 +77,9 @@ final class PreparationLoop {
             } catch (StoreUnavailable e) {
                 if (new EtcdOutage(options.node(), directory, options.newBinaries())
                         .mayStart(
-                                PreparationPlanner.describe(e), context.clock().instant(), tell)) {
+                                PreparationPlanner.describe(e),
+                                context.clock().instant(),
+                                report)) {
                     directory.requireStopped();
                     return End.START_WITHOUT_ETCD;
                 }
@@ -85,12 +87,12 @@ final class PreparationLoop {
             }
             switch (turn) {
                 case START -> {
-                    tell.accept(
+                    report.accept(
                             "starts on the inactive side of the major upgrade, which replicates from the active side");
                     return End.START;
                 }
                 case REMOVED -> {
-                    tell.accept("was removed: the cluster continues on another major version");
+                    report.accept("was removed: the cluster continues on another major version");
                     return End.REMOVED;
                 }
                 case AGAIN -> {
@@ -112,7 +114,7 @@ final class PreparationLoop {
             if (named != null && directory.empty()) {
                 Optional<Boolean> declared = planner.isClusterDeclared(named);
                 if (declared.isEmpty()) {
-                    tell.accept("is waiting: " + planner.etcdFailure());
+                    report.accept("is waiting: " + planner.etcdFailure());
                     context.sleep().accept(POLL_MILLIS);
                     continue;
                 }
@@ -138,7 +140,7 @@ final class PreparationLoop {
                         if (!cutAtForks(plan.orElseThrow())) {
                             break;
                         }
-                        tell.accept("starts unchanged: " + why);
+                        report.accept("starts unchanged: " + why);
                         return End.START;
                     }
                     if (plan.filter(PreparationPlan::adopted).isEmpty()) {
@@ -146,7 +148,7 @@ final class PreparationLoop {
                     }
                     // Keep waiting: an empty database created under this node's name would be taken
                     // for the cluster's data.
-                    tell.accept(
+                    report.accept(
                             "is waiting: "
                                     + why
                                     + ", and "
@@ -159,7 +161,7 @@ final class PreparationLoop {
                         return End.START;
                     }
                 }
-                case Preparation.Wait(String why) -> tell.accept("is waiting: " + why);
+                case Preparation.Wait(String why) -> report.accept("is waiting: " + why);
             }
             context.sleep().accept(POLL_MILLIS);
         }
@@ -175,9 +177,9 @@ final class PreparationLoop {
                 || DivergedWal.forks(plan.known(), Epoch.NONE).isEmpty()
                 || !held.mayBeHeld(plan.spec())
                 || directory.withLock(
-                        tell,
+                        report,
                         () -> {
-                            held.cutAtForks(plan.known(), tell);
+                            held.cutAtForks(plan.known(), report);
                             return true;
                         });
     }
@@ -189,13 +191,13 @@ final class PreparationLoop {
         } catch (StoreUnavailable e) {
             // The node may have reported that it is stopped, so it must not start based on earlier
             // state.
-            tell.accept("is waiting: " + PreparationPlanner.describe(e));
+            report.accept("is waiting: " + PreparationPlanner.describe(e));
             return RestoreStep.Turn.AGAIN;
         }
     }
 
     private End noDatabaseYet(String why) {
-        tell.accept("has no data yet: " + why + "; create a database, or clone the primary");
+        report.accept("has no data yet: " + why + "; create a database, or clone the primary");
         return End.NO_DATABASE_YET;
     }
 
@@ -205,14 +207,14 @@ final class PreparationLoop {
                 .filter(promotion -> promotion.isDetected(options.newBinaries()));
     }
 
-    private void undoHalfPromotion(InterruptedPromotion half) {
+    private void undoHalfPromotion(InterruptedPromotion promotion) {
         boolean done =
                 directory.withLock(
-                        tell,
+                        report,
                         () -> {
                             directory.requireStopped();
-                            half.undo();
-                            tell.accept(
+                            promotion.undo();
+                            report.accept(
                                     "was killed during its promotion, and has been made a standby again");
                             return true;
                         });

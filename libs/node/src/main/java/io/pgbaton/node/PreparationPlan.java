@@ -40,40 +40,40 @@ record PreparationPlan(
      * @param node supplies the node's local state, given the current cluster file
      */
     static PreparationPlan at(
-            ClusterSnapshot keys,
+            ClusterSnapshot snapshot,
             String name,
             BiFunction<ClusterSpec, Preparation.EtcdState, Preparation.Node> node,
-            SitePreparationSteps turn) {
-        String cluster = keys.cluster();
+            SitePreparationSteps siteSteps) {
+        String cluster = snapshot.cluster();
         ClusterSpec declared =
-                keys.declaredFile()
+                snapshot.declaredFile()
                         .read()
                         .orElseThrow(
                                 () ->
                                         new PreparationException(
                                                 "no cluster file is stored for " + cluster));
-        KnownServers servers = keys.servers(declared);
-        ClusterSpec spec = keys.effectiveSpec(declared);
+        KnownServers servers = snapshot.servers(declared);
+        ClusterSpec spec = snapshot.effectiveSpec(declared);
         RunByPatroni.refuseIfPatroni(
                 spec, "the patroni service to start PostgreSQL, and stop running node prepare");
         DeclaredNodes.require(spec, name);
         ClusterHosts.cacheHostNames(spec, servers);
         Preparation.EtcdState known =
                 new Preparation.EtcdState(
-                        keys.value(Key.topology(cluster)),
-                        keys.value(Key.recovery(cluster)),
-                        keys.value(Key.refusal(cluster)),
-                        keys.values(Key.epochsPrefix(cluster), EpochRecord.class));
+                        snapshot.value(Key.topology(cluster)),
+                        snapshot.value(Key.recovery(cluster)),
+                        snapshot.value(Key.refusal(cluster)),
+                        snapshot.values(Key.epochsPrefix(cluster), EpochRecord.class));
         Preparation.Node own = node.apply(spec, known);
         Preparation usual = Preparation.of(own, known);
         if (spec.sites() == null) {
             return new PreparationPlan(spec, known, usual, servers, null);
         }
-        SitePreparation sites = new SitePreparation(spec, known, keys.value(Key.site(cluster)));
+        SitePreparation sites = new SitePreparation(spec, known, snapshot.value(Key.site(cluster)));
         return new PreparationPlan(
                 spec,
                 known,
-                turn.amend(sites, usual, own),
+                siteSteps.amend(sites, usual, own),
                 servers,
                 sites.forkPoint(name).orElse(null));
     }

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
  * Reports progress periodically while a node works on its data, because a node that stops reporting
  * for long is considered stuck and is restarted. Interrupts the work if it is canceled.
  *
- * @param told prints a progress message on this host
+ * @param listener prints a progress message on this host
  * @param put stores a progress message in etcd
  * @param over whether the request for the work was canceled or has changed
  */
-record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupplier over) {
+record ProgressReporter(Consumer<String> listener, Consumer<String> put, BooleanSupplier over) {
 
-    private static final Duration EVERY = Duration.ofSeconds(5);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     /**
      * Runs the work and reports its progress. A failure may be temporary or may need an operator,
@@ -25,14 +25,14 @@ record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupp
      *
      * @param work the work, which receives a callback for its progress messages
      */
-    void runWithProgress(String doing, Consumer<Consumer<String>> work) {
-        Telling telling = new Telling(doing, Thread.currentThread());
-        Thread thread = Thread.ofVirtual().name("work-news").start(telling);
+    void runWithProgress(String activity, Consumer<Consumer<String>> work) {
+        Telling reporting = new Telling(activity, Thread.currentThread());
+        Thread thread = Thread.ofVirtual().name("work-news").start(reporting);
         try {
-            work.accept(telling::now);
+            work.accept(reporting::now);
         } catch (BackupException | PreparationException e) {
-            telling.now(UpgradeProgress.STUCK + e.getMessage());
-            Wait.sleep(EVERY.multipliedBy(2));
+            reporting.now(UpgradeProgress.STUCK + e.getMessage());
+            Wait.sleep(INTERVAL.multipliedBy(2));
         } finally {
             thread.interrupt();
             join(thread);
@@ -57,28 +57,28 @@ record ProgressReporter(Consumer<String> told, Consumer<String> put, BooleanSupp
     private final class Telling implements Runnable {
 
         private final Thread worker;
-        private volatile String doing;
+        private volatile String activity;
 
-        Telling(String doing, Thread worker) {
-            this.doing = doing;
+        Telling(String activity, Thread worker) {
+            this.activity = activity;
             this.worker = worker;
-            told.accept(doing);
+            listener.accept(activity);
         }
 
         void now(String what) {
-            doing = what;
-            told.accept(what);
+            activity = what;
+            listener.accept(what);
         }
 
         @Override
         public void run() {
             while (!Thread.currentThread().isInterrupted()) {
-                put.accept(doing);
+                put.accept(activity);
                 if (over.getAsBoolean()) {
                     worker.interrupt();
                     return;
                 }
-                Wait.sleep(EVERY);
+                Wait.sleep(INTERVAL);
             }
         }
     }

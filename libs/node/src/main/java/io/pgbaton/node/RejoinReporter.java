@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RejoinReporter implements AutoCloseable {
 
-    private static final Duration EVERY = Duration.ofSeconds(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration TTL = Duration.ofSeconds(15);
 
     private final Store store;
@@ -40,7 +40,7 @@ final class RejoinReporter implements AutoCloseable {
 
     private void report() {
         try {
-            while (!closed.await(EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 publish();
             }
         } catch (InterruptedException e) {
@@ -83,7 +83,7 @@ final class RejoinReporter implements AutoCloseable {
     public void close() {
         closed.countDown();
         try {
-            thread.join(EVERY);
+            thread.join(INTERVAL);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
  * restore is canceled.
  *
  * @param promised the promise in the node's current data
- * @param told prints a message on this host, unless it repeats the previous one
+ * @param listener prints a message on this host, unless it repeats the previous one
  */
 record RestorationReport(
         Store store,
         String cluster,
         String node,
-        Restoration order,
+        Restoration restoration,
         Promise promised,
         InstantSource clock,
-        Consumer<String> told) {
+        Consumer<String> listener) {
 
     /** Reports that the node's server is stopped. Returns whether etcd stored the report. */
-    boolean reportStopped(String doing) {
-        return tell(Step.STOPPED, doing, 0, null);
+    boolean reportStopped(String activity) {
+        return tell(Step.STOPPED, activity, 0, null);
     }
 
     /** Reports that the node has the restored data. Returns whether etcd stored the report. */
@@ -41,16 +41,23 @@ record RestorationReport(
         return tell(Step.READY, "has the restored data", size, result);
     }
 
-    private boolean tell(Step step, String doing, long size, @Nullable RestoreResult result) {
-        told.accept(doing);
-        return put(step, doing, size, result);
+    private boolean tell(Step step, String activity, long size, @Nullable RestoreResult result) {
+        listener.accept(activity);
+        return put(step, activity, size, result);
     }
 
-    private boolean put(Step step, String doing, long size, @Nullable RestoreResult result) {
+    private boolean put(Step step, String activity, long size, @Nullable RestoreResult result) {
         Key<RestoreProgress> key = Key.restored(cluster, node);
         RestoreProgress its =
                 new RestoreProgress(
-                        node, order.id(), step, promised, doing, size, clock.instant(), result);
+                        node,
+                        restoration.id(),
+                        step,
+                        promised,
+                        activity,
+                        size,
+                        clock.instant(),
+                        result);
         try {
             return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
         } catch (StoreUnavailable e) {
@@ -64,16 +71,19 @@ record RestorationReport(
      *
      * @param work the work, which receives a callback for its progress messages
      */
-    void runWithProgress(String doing, Consumer<Consumer<String>> work) {
-        new ProgressReporter(told, now -> put(Step.STOPPED, now, 0, null), this::over)
-                .runWithProgress(doing, work);
+    void runWithProgress(String activity, Consumer<Consumer<String>> work) {
+        new ProgressReporter(listener, now -> put(Step.STOPPED, now, 0, null), this::over)
+                .runWithProgress(activity, work);
     }
 
     private boolean over() {
         try {
             return store.get(Key.restoration(cluster))
                     .map(Versioned::value)
-                    .filter(now -> now.id().equals(order.id()) && now.state() == order.state())
+                    .filter(
+                            now ->
+                                    now.id().equals(restoration.id())
+                                            && now.state() == restoration.state())
                     .isEmpty();
         } catch (StoreUnavailable e) {
             return false;

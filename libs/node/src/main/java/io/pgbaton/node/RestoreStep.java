@@ -35,9 +35,9 @@ final class RestoreStep {
 
     private final String node;
     private final DataDirectory directory;
-    private final PostgresTools binaries;
+    private final PostgresTools tools;
     private final InstantSource clock;
-    private final Consumer<String> tell;
+    private final Consumer<String> notify;
 
     /** What {@code node prepare} does after a step. */
     enum Turn {
@@ -50,19 +50,19 @@ final class RestoreStep {
     }
 
     /**
-     * @param tell receives progress messages
+     * @param report receives progress messages
      */
     RestoreStep(
             String node,
             DataDirectory directory,
-            PostgresTools binaries,
+            PostgresTools tools,
             InstantSource clock,
-            Consumer<String> tell) {
+            Consumer<String> report) {
         this.node = node;
         this.directory = directory;
-        this.binaries = binaries;
+        this.tools = tools;
         this.clock = clock;
-        this.tell = tell;
+        this.notify = report;
     }
 
     /**
@@ -71,45 +71,46 @@ final class RestoreStep {
      * @throws StoreUnavailable if etcd is unavailable, so that the step cannot be determined
      */
     Turn runNextStep(Store store, String cluster) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        Restoration order = keys.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        Restoration restoration =
+                snapshot.get(Key.restoration(cluster)).map(Versioned::value).orElse(null);
         ClusterSpec spec =
-                keys.declaredFile().readIfParsable().map(keys::effectiveSpec).orElse(null);
-        if (order == null || spec == null) {
+                snapshot.declaredFile().readIfParsable().map(snapshot::effectiveSpec).orElse(null);
+        if (restoration == null || spec == null) {
             return Turn.NONE;
         }
-        Topology topology = topology(keys);
+        Topology topology = topology(snapshot);
         Promise promised = directory.promise();
-        boolean halfBack = order.hasEnded() && directory.replacement().wasInterrupted();
+        boolean halfBack = restoration.hasEnded() && directory.replacement().wasInterrupted();
         Optional<RestoreAction> next =
                 RestoreAction.of(
                         node,
-                        halfBack ? order.id() : directory.restoreId(),
+                        halfBack ? restoration.id() : directory.restoreId(),
                         !promised.equals(Promise.NONE),
-                        order,
-                        nodes(keys),
-                        concerned(spec, keys),
+                        restoration,
+                        nodes(snapshot),
+                        concerned(spec, snapshot),
                         topology == null ? null : topology.primary());
         RestorationReport report =
-                new RestorationReport(store, cluster, node, order, promised, clock, tell);
+                new RestorationReport(store, cluster, node, restoration, promised, clock, notify);
         if (next.isEmpty()) {
-            if (order.hasEnded()) {
-                cleanUp(report, nodes(keys).get(node));
+            if (restoration.hasEnded()) {
+                cleanUp(report, nodes(snapshot).get(node));
             }
             return Turn.NONE;
         }
         // A node that has reported that it is stopped must stay so, even if etcd fails.
         if (!(next.get() instanceof RestoreAction.Start)
-                && !directory.withLock(tell, this::requireEtcd)) {
+                && !directory.withLock(notify, this::requireEtcd)) {
             return Turn.AGAIN;
         }
         RestoredData data =
                 new RestoredData(
                         directory,
-                        binaries,
+                        tools,
                         spec,
-                        order,
-                        () -> awaitSecrets(store, cluster, order));
+                        restoration,
+                        () -> awaitSecrets(store, cluster, restoration));
         return switch (next.get()) {
             // Start only once etcd has this report. Otherwise the restore would wait for the node
             // forever.
@@ -132,12 +133,12 @@ final class RestoreStep {
                             "is restoring from the backup repository",
                             data::restoreFromRepository);
             case RestoreAction.Copy(Restoration same, String from) -> {
-                RestoreProgress source = nodes(keys).get(from);
+                RestoreProgress source = nodes(snapshot).get(from);
                 long size = source == null ? 0 : source.size();
                 yield alone(
                         report,
                         "is cloning " + from,
-                        told -> data.cloneFromNode(from, size, node, told));
+                        listener -> data.cloneFromNode(from, size, node, listener));
             }
         };
     }
@@ -146,13 +147,13 @@ final class RestoreStep {
      * Cleans up after a restore that has ended: corrects the node's report and deletes a leftover
      * copy.
      *
-     * @param told the node's latest report; null if there is none
+     * @param reported the node's latest report; null if there is none
      */
-    private void cleanUp(RestorationReport report, @Nullable RestoreProgress told) {
-        if (told != null
-                && told.order().equals(report.order().id())
-                && report.order().state() == Restoration.State.CANCELLED
-                && told.step() == RestoreProgress.Step.READY) {
+    private void cleanUp(RestorationReport report, @Nullable RestoreProgress reported) {
+        if (reported != null
+                && reported.order().equals(report.restoration().id())
+                && report.restoration().state() == Restoration.State.CANCELLED
+                && reported.step() == RestoreProgress.Step.READY) {
             report.reportStopped("has its previous data");
         }
         if (Files.exists(directory.paths().staging())) {
@@ -172,12 +173,12 @@ final class RestoreStep {
         return true;
     }
 
-    private Turn alone(RestorationReport report, String doing, Consumer<Consumer<String>> work) {
+    private Turn alone(RestorationReport report, String activity, Consumer<Consumer<String>> work) {
         directory.withLock(
-                tell,
+                notify,
                 () -> {
                     directory.requireStopped();
-                    report.runWithProgress(doing, work);
+                    report.runWithProgress(activity, work);
                     return true;
                 });
         return Turn.AGAIN;
@@ -189,34 +190,34 @@ final class RestoreStep {
      * stores them.
      */
     private static Map<String, String> awaitSecrets(
-            Store store, String cluster, Restoration order) {
+            Store store, String cluster, Restoration restoration) {
         return Wait.every(POLL_INTERVAL)
                 .until(
                         SECRETS_TIMEOUT,
                         () ->
                                 store.get(Key.roleSecrets(cluster))
                                         .map(Versioned::value)
-                                        .filter(its -> its.order().equals(order.id())),
+                                        .filter(its -> its.order().equals(restoration.id())),
                         Optional::isPresent)
                 .<Map<String, String>>map(RoleSecrets::byRole)
                 .orElse(Map.of());
     }
 
-    private static @Nullable Topology topology(ClusterSnapshot keys) {
-        return keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);
+    private static @Nullable Topology topology(ClusterSnapshot snapshot) {
+        return snapshot.get(Key.topology(snapshot.cluster())).map(Versioned::value).orElse(null);
     }
 
-    private static Map<String, RestoreProgress> nodes(ClusterSnapshot keys) {
+    private static Map<String, RestoreProgress> nodes(ClusterSnapshot snapshot) {
         Map<String, RestoreProgress> nodes = new HashMap<>();
-        keys.values(Key.restoredPrefix(keys.cluster()), RestoreProgress.class)
+        snapshot.values(Key.restoredPrefix(snapshot.cluster()), RestoreProgress.class)
                 .forEach(its -> nodes.put(its.node(), its));
         return nodes;
     }
 
-    private static Set<String> concerned(ClusterSpec spec, ClusterSnapshot keys) {
+    private static Set<String> concerned(ClusterSpec spec, ClusterSnapshot snapshot) {
         Set<String> concerned = new HashSet<>();
         spec.nodes().forEach(declared -> concerned.add(declared.name()));
-        Topology topology = topology(keys);
+        Topology topology = topology(snapshot);
         if (topology != null) {
             for (QuorumRule rule : topology.rules()) {
                 concerned.add(rule.primary());

@@ -37,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RestoredData(
         DataDirectory directory,
-        PostgresTools binaries,
+        PostgresTools tools,
         ClusterSpec spec,
-        Restoration order,
+        Restoration restoration,
         Supplier<Map<String, String>> secrets) {
 
     /**
@@ -72,29 +72,28 @@ record RestoredData(
         List<AutoConf.Setting> settings = new ArrayList<>(settings(""));
         settings.add(
                 new AutoConf.Setting(
-                        RESULT,
-                        Json.write(restored.result(binaries.readControlFile(copy).system()))));
+                        RESULT, Json.write(restored.result(tools.readControlFile(copy).system()))));
         directory.replacement().replaceWithStagedCopy();
         directory.working().moveIntoPlace(settings, false, promise());
     }
 
     private RestoreGoal goal() {
         String system =
-                binaries.tryReadControlFile(directory.data())
+                tools.tryReadControlFile(directory.data())
                         .map(ControlFile::system)
                         .filter(found -> !found.isEmpty())
                         .orElse(null);
-        String backup = order.backup();
+        String backup = restoration.backup();
         return new RestoreGoal(
-                order.recoveryTarget(),
-                new RunningCluster(order.replaced(), system),
-                backup == null ? null : new RestoreGoal.Announced(backup, order.timeline()),
+                restoration.recoveryTarget(),
+                new RunningCluster(restoration.replaced(), system),
+                backup == null ? null : new RestoreGoal.Announced(backup, restoration.timeline()),
                 true);
     }
 
     /** Returns what was restored on this node, or null if it is not the source. */
     @Nullable RestoreResult result(String node) {
-        return node.equals(order.source())
+        return node.equals(restoration.source())
                 ? DataFiles.readAutoConf(directory.data())
                         .getJson(RESULT, RestoreResult.class)
                         .orElse(null)
@@ -111,7 +110,7 @@ record RestoredData(
     void cloneFromNode(String from, long size, String node, Consumer<String> progress) {
         preserveEarlierData();
         ClusterSpec.Node source = spec.nodeOrThrow(from);
-        while (!binaries.acceptsReplicationRole(source, spec)) {
+        while (!tools.acceptsReplicationRole(source, spec)) {
             progress.accept(
                     "is waiting for "
                             + source.address()
@@ -126,19 +125,20 @@ record RestoredData(
                     "only %d MB are free next to the old data, but the restored data needs %d MB"
                             .formatted(free >> MEGABYTE, size >> MEGABYTE));
         }
-        if (!binaries.baseBackup(copy, Volumes.NONE, source, spec)) {
+        if (!tools.baseBackup(copy, Volumes.NONE, source, spec)) {
             throw new PreparationException(
                     "the base backup of " + from + " failed; see PostgreSQL's log on this host");
         }
         directory.replacement().replaceWithStagedCopy();
         directory
                 .working()
-                .moveIntoPlace(settings(Conninfo.of(spec, node, from)), true, order.promise());
+                .moveIntoPlace(
+                        settings(Conninfo.of(spec, node, from)), true, restoration.promise());
     }
 
     private List<AutoConf.Setting> settings(String primary) {
         return List.of(
-                new AutoConf.Setting(Restoration.SETTING, order.id()),
+                new AutoConf.Setting(Restoration.SETTING, restoration.id()),
                 new AutoConf.Setting(
                         "synchronous_standby_names", StandbyNames.UNSATISFIABLE.value()),
                 new AutoConf.Setting("default_transaction_read_only", "off"),
@@ -152,8 +152,8 @@ record RestoredData(
      */
     private Promise promise() {
         Promise known = directory.working().promise().max(directory.promise());
-        return known.compareTo(order.promise()) < 0
-                ? order.promise()
+        return known.compareTo(restoration.promise()) < 0
+                ? restoration.promise()
                 : Restoration.promiseAbove(known.epoch());
     }
 
@@ -165,7 +165,7 @@ record RestoredData(
     }
 
     private void makeRoom(String why) {
-        if (!order.discard()) {
+        if (!restoration.discard()) {
             throw new PreparationException(
                     why
                             + "; free up disk space, or allow deleting the old data: pgbaton restore --discard");

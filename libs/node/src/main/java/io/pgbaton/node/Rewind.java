@@ -57,10 +57,10 @@ record Rewind(Path data, PostgresTools tools) {
             return true;
         }
         tools.announce("in crash recovery");
-        List<String> words = new ArrayList<>(List.of(tools.program("postgres"), "--single"));
-        words.addAll(SeparateConfiguration.optionsForMovedData(data));
-        words.addAll(List.of("--wal_keep_size=1TB", "postgres"));
-        return PostgresTools.run(words);
+        List<String> command = new ArrayList<>(List.of(tools.program("postgres"), "--single"));
+        command.addAll(SeparateConfiguration.optionsForMovedData(data));
+        command.addAll(List.of("--wal_keep_size=1TB", "postgres"));
+        return PostgresTools.run(command);
     }
 
     /** Rewinds a directory that was shut down cleanly. */

@@ -55,8 +55,8 @@ final class SavedSlot {
      * not start with a partly written slot, but removes such directories.
      */
     void restore() {
-        Path folder = Objects.requireNonNull(file.getParent());
-        Path unfinished = folder.resolveSibling(folder.getFileName() + ".tmp");
+        Path directory = Objects.requireNonNull(file.getParent());
+        Path unfinished = directory.resolveSibling(directory.getFileName() + ".tmp");
         if (Files.exists(file)) {
             return;
         }
@@ -70,7 +70,7 @@ final class SavedSlot {
             try (FileChannel listing = FileChannel.open(unfinished, StandardOpenOption.READ)) {
                 listing.force(true);
             }
-            Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(unfinished, directory, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new PreparationException(
                     "cannot write " + file + ": " + e.getMessage() + "; run this again", e);

@@ -42,8 +42,8 @@ final class SeparateConfiguration {
      * Returns the value that a setting gets at the next start, or an empty string if the files
      * cannot be read.
      */
-    static String setting(String name, Path data, PostgresTools binaries) {
-        return binaries.setting(name, data, file(data));
+    static String setting(String name, Path data, PostgresTools tools) {
+        return tools.setting(name, data, file(data));
     }
 
     /**

@@ -38,8 +38,8 @@ final class SitePreparationSteps {
 
     private final String node;
     private final DataDirectory directory;
-    private final PostgresTools binaries;
-    private final Consumer<String> tell;
+    private final PostgresTools tools;
+    private final Consumer<String> report;
 
     private final Map<List<ClusterSpec.Node>, Map<String, SitePreparation.NodeReport>> answers =
             new HashMap<>();
@@ -48,11 +48,11 @@ final class SitePreparationSteps {
     private SitePreparation.@Nullable Data data;
 
     SitePreparationSteps(
-            String node, DataDirectory directory, PostgresTools binaries, Consumer<String> tell) {
+            String node, DataDirectory directory, PostgresTools tools, Consumer<String> report) {
         this.node = node;
         this.directory = directory;
-        this.binaries = binaries;
-        this.tell = tell;
+        this.tools = tools;
+        this.report = report;
     }
 
     /** Adjusts the action for the node, based on its own data and on the other nodes' responses. */
@@ -84,12 +84,12 @@ final class SitePreparationSteps {
 
     private SitePreparation.Data data() {
         if (data == null) {
-            Path folder = directory.wasInterrupted() ? directory.paths().work() : directory.data();
+            Path dir = directory.wasInterrupted() ? directory.paths().work() : directory.data();
             data =
                     new SitePreparation.Data(
-                            new WalDirectory(folder.resolve("pg_wal")).timeline().orElse(0),
+                            new WalDirectory(dir.resolve("pg_wal")).timeline().orElse(0),
                             directory.isStandby()
-                                    && binaries.tryReadControlFile(folder)
+                                    && tools.tryReadControlFile(dir)
                                             .filter(
                                                     file ->
                                                             file.state()
@@ -107,7 +107,7 @@ final class SitePreparationSteps {
             for (ClusterSpec.Node other : nodes) {
                 threads.execute(
                         () ->
-                                binaries.select(START_AND_PROMISE_QUERY, other, spec)
+                                tools.select(START_AND_PROMISE_QUERY, other, spec)
                                         .map(row -> row.strip().split("\\|", -1))
                                         .ifPresent(
                                                 row ->
@@ -128,7 +128,7 @@ final class SitePreparationSteps {
     Optional<Rejoin.Lost> countLostWal(SiteRecord.BranchPoint left) {
         Fork fork = left.fork();
         return data().timeline() == fork.timeline()
-                ? binaries.countLostWal(
+                ? tools.countLostWal(
                         new WalDirectory(directory.paths().work().resolve("pg_wal")),
                         fork.timeline(),
                         fork.lsn())
@@ -155,17 +155,17 @@ final class SitePreparationSteps {
                 || (lost == null ? !left.forced() : lost.transactions() == 0)) {
             return Optional.empty();
         }
-        tell.accept(
+        report.accept(
                 "has commits that the other site may lack; saving a copy of its data directory in "
                         + kept);
         Path copy = directory.replacement().clearStagingDirectory();
         try {
-            if (binaries.copy(directory.paths().work(), copy)) {
+            if (tools.copy(directory.paths().work(), copy)) {
                 Files.move(copy, kept, StandardCopyOption.ATOMIC_MOVE);
                 return Optional.of(kept);
             }
         } catch (IOException e) {
-            tell.accept("cannot rename " + copy + ": " + e.getMessage());
+            report.accept("cannot rename " + copy + ": " + e.getMessage());
         }
         DataFiles.deleteRecursively(copy);
         throw new PreparationException(

@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandbyLimits {
 
-    private final PostgresTools binaries;
-    private final Consumer<String> tell;
+    private final PostgresTools tools;
+    private final Consumer<String> report;
     private @Nullable ControlFile own;
 
     /**
-     * @param tell receives progress messages
+     * @param report receives progress messages
      */
-    StandbyLimits(PostgresTools binaries, Consumer<String> tell) {
-        this.binaries = binaries;
-        this.tell = tell;
+    StandbyLimits(PostgresTools tools, Consumer<String> report) {
+        this.tools = tools;
+        this.report = report;
     }
 
     /** Reads the node's own limits before its data is modified, unless they are already known. */
     void readOwnLimits(Path data) {
         if (own == null && Files.exists(data.resolve("global/pg_control"))) {
             own =
-                    binaries.tryReadControlFile(data)
+                    tools.tryReadControlFile(data)
                             .map(
                                     file ->
                                             file.withConfiguredLimits(
                                                     name ->
                                                             SeparateConfiguration.setting(
-                                                                    name, data, binaries)))
+                                                                    name, data, tools)))
                             .orElse(null);
         }
     }
@@ -45,10 +45,10 @@ final class StandbyLimits {
         if (before == null) {
             return List.of();
         }
-        List<AutoConf.Setting> raised = before.settingsToRaise(binaries.readControlFile(work));
+        List<AutoConf.Setting> raised = before.settingsToRaise(tools.readControlFile(work));
         raised.forEach(
                 limit ->
-                        tell.accept(
+                        report.accept(
                                 "now has %s = %s, to match its primary"
                                         .formatted(limit.name(), limit.value())));
         return raised;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class StartParameters {
 
     private final DataDirectory directory;
-    private final PostgresTools binaries;
+    private final PostgresTools tools;
     private final Consumer<String> log;
     private final AutoConf conf;
     private ManagedParameters record;
@@ -29,9 +29,9 @@ final class StartParameters {
     /**
      * @param log receives progress messages
      */
-    StartParameters(DataDirectory directory, PostgresTools binaries, Consumer<String> log) {
+    StartParameters(DataDirectory directory, PostgresTools tools, Consumer<String> log) {
         this.directory = directory;
-        this.binaries = binaries;
+        this.tools = tools;
         this.log = log;
         this.conf = DataFiles.readAutoConf(directory.data());
         this.record =
@@ -167,7 +167,7 @@ final class StartParameters {
      */
     private Map<String, Integer> recordedLimits() {
         return Files.exists(directory.data().resolve("global/pg_control"))
-                ? new TreeMap<>(binaries.readControlFile(directory.data()).limits())
+                ? new TreeMap<>(tools.readControlFile(directory.data()).limits())
                 : Map.of();
     }
 
@@ -217,11 +217,11 @@ final class StartParameters {
         options.addAll(
                 List.of("-c", "config_file=" + SeparateConfiguration.file(directory.data())));
         overrides.forEach((name, value) -> options.addAll(List.of("-c", name + "=" + value)));
-        return new StartTrial(binaries.program("postgres")).error(options);
+        return new StartTrial(tools.program("postgres")).error(options);
     }
 
     private Optional<Integer> configured(String name) {
-        return Optional.of(SeparateConfiguration.setting(name, directory.data(), binaries))
+        return Optional.of(SeparateConfiguration.setting(name, directory.data(), tools))
                 .filter(value -> value.matches("\\d{1,9}"))
                 .map(Integer::valueOf);
     }

@@ -14,7 +14,7 @@ public final class StartPermission {
 
     private final String node;
     private final DataDirectory directory;
-    private final PostgresTools binaries;
+    private final PostgresTools tools;
 
     /**
      * @param bin the directory of PostgreSQL's programs; null to find them on the PATH
@@ -22,7 +22,7 @@ public final class StartPermission {
     public StartPermission(String node, Path data, @Nullable Path bin) {
         this.node = node;
         this.directory = new DataDirectory(data);
-        this.binaries = new PostgresTools(bin);
+        this.tools = new PostgresTools(bin);
         directory.check();
     }
 
@@ -41,7 +41,7 @@ public final class StartPermission {
      */
     public Decision grant(String author, String reason, Instant now) {
         directory.requireStopped();
-        Decision decision = new EtcdOutage(node, directory, binaries).decide();
+        Decision decision = new EtcdOutage(node, directory, tools).decide();
         if (decision.result() == Result.FORBIDDEN) {
             throw new PreparationException(
                     "%s must not start without etcd, because %s; start etcd first"

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record StartTrial(String postgres) {
 
-    private static final int LONGEST_ERROR = 200;
+    private static final int MAX_ERROR = 200;
 
     /** Returns PostgreSQL's error in ASCII, or empty if the server would start with the options. */
     Optional<String> error(List<String> options) {
@@ -34,10 +34,11 @@ record StartTrial(String postgres) {
                         "log_destination=stderr",
                         "-c",
                         "lc_messages=C");
-        List<String> words = Stream.of(command, options, plainLog).flatMap(List::stream).toList();
+        List<String> arguments =
+                Stream.of(command, options, plainLog).flatMap(List::stream).toList();
         try {
             Process process =
-                    new Subprocess(words)
+                    new Subprocess(arguments)
                             .outputTo(Redirect.DISCARD)
                             .errorsTo(Redirect.PIPE)
                             .start();
@@ -46,7 +47,7 @@ record StartTrial(String postgres) {
             int status = Subprocess.await(process);
             return status == 0 ? Optional.empty() : Optional.of(firstError(errors, status));
         } catch (IOException e) {
-            throw PostgresTools.cannotRun(words, e);
+            throw PostgresTools.cannotRun(arguments, e);
         } catch (InterruptedException e) {
             throw PostgresTools.interrupted(e);
         }
@@ -61,6 +62,6 @@ record StartTrial(String postgres) {
                         .orElse("exit status " + status)
                         .replaceFirst("^.*(FATAL|postgres): +", "")
                         .replaceAll("[^ -~]", "?");
-        return line.substring(0, Math.min(line.length(), LONGEST_ERROR));
+        return line.substring(0, Math.min(line.length(), MAX_ERROR));
     }
 }

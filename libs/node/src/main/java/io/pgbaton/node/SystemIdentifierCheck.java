@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Checks that a node's data has the same system identifier as the primary that it is to follow. */
-record SystemIdentifierCheck(PostgresTools binaries) {
+record SystemIdentifierCheck(PostgresTools tools) {
 
     /**
      * Accepts a missing data directory, and one whose system identifier matches the source's or
@@ -18,11 +18,11 @@ record SystemIdentifierCheck(PostgresTools binaries) {
         if (!Files.exists(data.resolve("global/pg_control"))) {
             return;
         }
-        String wanted = binaries.systemIdentifier(source, spec).orElse("");
+        String wanted = tools.systemIdentifier(source, spec).orElse("");
         if (wanted.isEmpty()) {
             return;
         }
-        String own = binaries.tryReadControlFile(data).map(ControlFile::system).orElse(wanted);
+        String own = tools.tryReadControlFile(data).map(ControlFile::system).orElse(wanted);
         if (!own.equals(wanted)) {
             throw new PreparationException(
                     "%s belongs to a different database cluster (system identifier %s) than %s (%s), and was not changed; move it elsewhere, or replace it with --reclone"

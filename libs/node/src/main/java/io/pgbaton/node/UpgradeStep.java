@@ -26,9 +26,9 @@ final class UpgradeStep {
 
     private final String node;
     private final DataDirectory directory;
-    private final PostgresTools binaries;
+    private final PostgresTools tools;
     private final InstantSource clock;
-    private final Consumer<String> tell;
+    private final Consumer<String> report;
 
     /** What {@code node prepare} does after a step. */
     enum Turn {
@@ -43,19 +43,19 @@ final class UpgradeStep {
     }
 
     /**
-     * @param tell receives progress messages
+     * @param report receives progress messages
      */
     UpgradeStep(
             String node,
             DataDirectory directory,
-            PostgresTools binaries,
+            PostgresTools tools,
             InstantSource clock,
-            Consumer<String> tell) {
+            Consumer<String> report) {
         this.node = node;
         this.directory = directory;
-        this.binaries = binaries;
+        this.tools = tools;
         this.clock = clock;
-        this.tell = tell;
+        this.report = report;
     }
 
     /**
@@ -64,20 +64,21 @@ final class UpgradeStep {
      * @throws StoreUnavailable if etcd is unavailable, so that the step cannot be determined
      */
     Turn runNextStep(Store store, String cluster) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        MajorUpgrade order = keys.get(Key.majorUpgrade(cluster)).map(Versioned::value).orElse(null);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        MajorUpgrade upgrade =
+                snapshot.get(Key.majorUpgrade(cluster)).map(Versioned::value).orElse(null);
         ClusterSpec serving =
-                keys.declaredFile().readIfParsable().map(keys::effectiveSpec).orElse(null);
-        if (order == null || serving == null || serving.node(node).isPresent()) {
+                snapshot.declaredFile().readIfParsable().map(snapshot::effectiveSpec).orElse(null);
+        if (upgrade == null || serving == null || serving.node(node).isPresent()) {
             return Turn.NONE;
         }
-        ClusterSpec other = ClusterSpecReader.readStored(order.file());
+        ClusterSpec other = ClusterSpecReader.readStored(upgrade.file());
         if (other.node(node).isEmpty()) {
             return Turn.NONE;
         }
-        Part part = new Part(store, cluster, order, serving, other);
-        return switch (order.state()) {
-            case BUILDING -> part.build(keys);
+        Part part = new Part(store, cluster, upgrade, serving, other);
+        return switch (upgrade.state()) {
+            case BUILDING -> part.build(snapshot);
             case FOLLOWING, ASKED, EXCHANGED, LOST -> Turn.START;
             case REMOVING, OVER -> part.remove();
         };
@@ -91,7 +92,7 @@ final class UpgradeStep {
 
         private final Store store;
         private final String cluster;
-        private final MajorUpgrade order;
+        private final MajorUpgrade upgrade;
         private final ClusterSpec serving;
         private final ClusterSpec other;
         private volatile @Nullable String copied;
@@ -99,45 +100,45 @@ final class UpgradeStep {
         Part(
                 Store store,
                 String cluster,
-                MajorUpgrade order,
+                MajorUpgrade upgrade,
                 ClusterSpec serving,
                 ClusterSpec other) {
             this.store = store;
             this.cluster = cluster;
-            this.order = order;
+            this.upgrade = upgrade;
             this.serving = serving;
             this.other = other;
         }
 
-        private Turn build(ClusterSnapshot keys) {
-            if (directory.upgradeId().equals(order.id())) {
+        private Turn build(ClusterSnapshot snapshot) {
+            if (directory.upgradeId().equals(upgrade.id())) {
                 // Start only once etcd has this report. Otherwise the upgrade would wait for the
                 // node forever.
                 return put(Step.READY, null, "has the new version's data")
                         ? Turn.START
                         : Turn.AGAIN;
             }
-            if (node.equals(order.first())) {
+            if (node.equals(upgrade.first())) {
                 return alone("is cloning " + source().name(), this::upgrade);
             }
             boolean ready =
-                    keys.get(Key.upgraded(cluster, order.first()))
+                    snapshot.get(Key.upgraded(cluster, upgrade.first()))
                             .map(Versioned::value)
-                            .filter(its -> its.order().equals(order.id()))
-                            .filter(its -> its.step() == Step.READY)
+                            .filter(progress -> progress.order().equals(upgrade.id()))
+                            .filter(progress -> progress.step() == Step.READY)
                             .isPresent();
             if (ready) {
-                return alone("is cloning " + order.first(), this::copy);
+                return alone("is cloning " + upgrade.first(), this::copy);
             }
-            String waits = "is waiting for the data of " + order.first();
-            tell.accept(waits);
+            String waits = "is waiting for the data of " + upgrade.first();
+            report.accept(waits);
             put(Step.WORKING, null, waits);
             return Turn.AGAIN;
         }
 
         private void upgrade(Consumer<String> progress) {
             String copy = UUID.randomUUID().toString();
-            UpgradedData data = new UpgradedData(directory, binaries, serving, order);
+            UpgradedData data = new UpgradedData(directory, tools, serving, upgrade);
             data.copy(source(), progress);
             MajorUpgrade slots = awaitSlots(copy, progress);
             data.upgrade(slots, other.nodeOrThrow(node).port(), progress);
@@ -150,7 +151,7 @@ final class UpgradeStep {
         private ClusterSpec.Node source() {
             String host = other.nodeOrThrow(node).host();
             return serving.nodes().stream()
-                    .filter(from -> !from.name().equals(order.publisher()))
+                    .filter(from -> !from.name().equals(upgrade.publisher()))
                     .min(Comparator.comparing(from -> !from.host().equals(host)))
                     .orElseThrow();
         }
@@ -169,8 +170,8 @@ final class UpgradeStep {
         }
 
         private void copy(Consumer<String> progress) {
-            new UpgradedData(directory, binaries, other, order)
-                    .cloneFirstNode(other.nodeOrThrow(order.first()), node, progress);
+            new UpgradedData(directory, tools, other, upgrade)
+                    .cloneFirstNode(other.nodeOrThrow(upgrade.first()), node, progress);
         }
 
         private Turn remove() {
@@ -187,28 +188,28 @@ final class UpgradeStep {
             return Turn.REMOVED;
         }
 
-        private Turn alone(String doing, Consumer<Consumer<String>> work) {
+        private Turn alone(String activity, Consumer<Consumer<String>> work) {
             directory.withLock(
-                    tell,
+                    report,
                     () -> {
                         directory.requireStopped();
-                        new ProgressReporter(tell, this::working, this::over)
-                                .runWithProgress(doing, work);
+                        new ProgressReporter(report, this::working, this::over)
+                                .runWithProgress(activity, work);
                         return true;
                     });
             return Turn.AGAIN;
         }
 
-        private void working(String doing) {
+        private void working(String activity) {
             String copy = copied;
-            put(copy == null ? Step.WORKING : Step.COPIED, copy, doing);
+            put(copy == null ? Step.WORKING : Step.COPIED, copy, activity);
         }
 
         private Optional<MajorUpgrade> now() {
             try {
                 return store.get(Key.majorUpgrade(cluster))
                         .map(Versioned::value)
-                        .filter(now -> now.id().equals(order.id()));
+                        .filter(now -> now.id().equals(upgrade.id()));
             } catch (StoreUnavailable e) {
                 return Optional.empty();
             }
@@ -218,26 +219,29 @@ final class UpgradeStep {
             try {
                 return store.get(Key.majorUpgrade(cluster))
                         .map(Versioned::value)
-                        .filter(now -> now.id().equals(order.id()) && now.state() == order.state())
+                        .filter(
+                                now ->
+                                        now.id().equals(upgrade.id())
+                                                && now.state() == upgrade.state())
                         .isEmpty();
             } catch (StoreUnavailable e) {
                 return false;
             }
         }
 
-        private boolean put(Step step, @Nullable String copy, String doing) {
+        private boolean put(Step step, @Nullable String copy, String activity) {
             Key<UpgradeProgress> key = Key.upgraded(cluster, node);
-            UpgradeProgress its =
+            UpgradeProgress progress =
                     new UpgradeProgress(
                             node,
-                            order.id(),
+                            upgrade.id(),
                             step,
                             copy,
-                            doing,
-                            binaries.backupPercent(),
+                            activity,
+                            tools.backupPercent(),
                             clock.instant());
             try {
-                return ConfirmedWrite.put(store, key, store.get(key), its).isPresent();
+                return ConfirmedWrite.put(store, key, store.get(key), progress).isPresent();
             } catch (StoreUnavailable e) {
                 // The next report will retry.
                 return false;

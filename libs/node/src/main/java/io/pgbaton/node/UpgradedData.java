@@ -27,17 +27,17 @@ import java.util.function.Consumer;
  * @param spec the cluster file of the side that the data is copied from
  */
 record UpgradedData(
-        DataDirectory directory, PostgresTools binaries, ClusterSpec spec, MajorUpgrade order) {
+        DataDirectory directory, PostgresTools tools, ClusterSpec spec, MajorUpgrade majorUpgrade) {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final int AGAIN_SECONDS = 60;
+    private static final int RETRY_SECONDS = 60;
 
     /** Takes a base backup of a node of the active side. */
     void copy(ClusterSpec.Node source, Consumer<String> progress) {
-        ClusterSpec.Node primary = spec.nodeOrThrow(order.publisher());
+        ClusterSpec.Node primary = spec.nodeOrThrow(majorUpgrade.publisher());
         awaitAccess(primary, progress);
         awaitAccess(source, progress);
-        binaries.recreateSlot(SideReplication.COPY_SLOT, true, primary, spec);
+        tools.recreateSlot(SideReplication.COPY_SLOT, true, primary, spec);
         progress.accept("is cloning " + source.name());
         take(source);
     }
@@ -50,11 +50,14 @@ record UpgradedData(
         Path copy = directory.paths().staging();
         UpgradedCopy upgraded =
                 new UpgradedCopy(
-                        copy, directory.replacement().clearUpgradeOutputDirectory(), order.to());
+                        copy,
+                        directory.replacement().clearUpgradeOutputDirectory(),
+                        majorUpgrade.to());
         progress.accept("is replaying the WAL written since the base backup");
         UpgradedCopy.Replayed replayed =
                 upgraded.replay(
-                        Conninfo.forReplicationLogin(spec, order.publisher()) + " dbname=postgres",
+                        Conninfo.forReplicationLogin(spec, majorUpgrade.publisher())
+                                + " dbname=postgres",
                         SideReplication.COPY_SLOT,
                         Objects.requireNonNull(slots.end()),
                         spec.credentials().control().user());
@@ -79,7 +82,8 @@ record UpgradedData(
     private boolean tryPgUpgrade(
             UpgradedCopy upgraded, UpgradedCopy.Replayed replayed, Consumer<String> progress) {
         progress.accept(
-                "is being upgraded from PostgreSQL %d to %d".formatted(order.from(), order.to()));
+                "is being upgraded from PostgreSQL %d to %d"
+                        .formatted(majorUpgrade.from(), majorUpgrade.to()));
         try {
             upgraded.upgrade(replayed);
             return true;
@@ -88,7 +92,7 @@ record UpgradedData(
                     UpgradeProgress.STUCK
                             + e.getMessage()
                             + "; install what is missing on this host, or run pgbaton major-upgrade cancel, fix the problem in the cluster and start again");
-            for (int i = 0; i < AGAIN_SECONDS; i++) {
+            for (int i = 0; i < RETRY_SECONDS; i++) {
                 sleepBriefly();
             }
             return false;
@@ -114,7 +118,7 @@ record UpgradedData(
     }
 
     private void take(ClusterSpec.Node source) {
-        if (!binaries.baseBackup(
+        if (!tools.baseBackup(
                 directory.replacement().clearStagingDirectory(), Volumes.NONE, source, spec)) {
             throw new PreparationException(
                     "the base backup of "
@@ -125,7 +129,7 @@ record UpgradedData(
     }
 
     private void awaitAccess(ClusterSpec.Node source, Consumer<String> progress) {
-        while (!binaries.acceptsReplicationRole(source, spec)) {
+        while (!tools.acceptsReplicationRole(source, spec)) {
             progress.accept(
                     "is waiting for "
                             + source.address()
@@ -148,7 +152,7 @@ record UpgradedData(
 
     private List<AutoConf.Setting> settings(String primary, int port) {
         return List.of(
-                new AutoConf.Setting(MajorUpgrade.SETTING, order.id()),
+                new AutoConf.Setting(MajorUpgrade.SETTING, majorUpgrade.id()),
                 new AutoConf.Setting("port", Integer.toString(port)),
                 new AutoConf.Setting("synchronous_standby_names", StandbyNames.EMPTY.value()),
                 new AutoConf.Setting("default_transaction_read_only", "on"),

@@ -137,8 +137,8 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
      */
     void requireOnlyWalFiles() {
         wal.ifPresent(
-                folder ->
-                        contents(folder).stream()
+                directory ->
+                        contents(directory).stream()
                                 .filter(path -> !LOG.matcher(name(path)).matches())
                                 .findFirst()
                                 .ifPresent(
@@ -159,16 +159,16 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
                     .forEach(DataFiles::deleteRecursively);
         }
         wal.ifPresent(
-                folder ->
-                        contents(folder).stream()
+                directory ->
+                        contents(directory).stream()
                                 .filter(path -> !name(path).equals("lost+found"))
                                 .forEach(DataFiles::deleteRecursively));
     }
 
-    private static List<Path> links(Path folder) throws IOException {
+    private static List<Path> links(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.list(folder)) {
+        if (Files.isDirectory(directory)) {
+            try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(Files::isSymbolicLink).toList()) {
                     if (Files.exists(file)) {
                         found.add(file.toRealPath());
@@ -179,11 +179,11 @@ record Volumes(List<Path> tablespaces, Optional<Path> wal, String version) {
         return found;
     }
 
-    private static List<Path> contents(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> contents(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         } catch (IOException e) {
-            throw new PreparationException("cannot read " + folder + ": " + e, e);
+            throw new PreparationException("cannot read " + directory + ": " + e, e);
         }
     }
 

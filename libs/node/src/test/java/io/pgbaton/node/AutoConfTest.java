@@ -10,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 class AutoConfTest {
 
     @Test
-    void shouldReadWhatAlterSystemWrites(@TempDir Path folder) throws IOException {
+    void shouldReadWhatAlterSystemWrites(@TempDir Path directory) throws IOException {
         // Given
-        Path data = OldPrimaryFiles.createIn(folder);
+        Path data = OldPrimaryFiles.createIn(directory);
 
         // When
         AutoConf conf = AutoConf.read(data.resolve("postgresql.auto.conf"));

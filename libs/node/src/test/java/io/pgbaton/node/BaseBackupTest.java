@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 class BaseBackupTest {
 
     private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
-    @TempDir private Path folder;
-    private PostgresTools binaries;
+    @TempDir private Path directory;
+    private PostgresTools tools;
 
     @BeforeEach
     void theProgramsFolder() {
-        binaries = new PostgresTools(folder);
+        tools = new PostgresTools(directory);
     }
 
     @Test
@@ -39,12 +39,12 @@ class BaseBackupTest {
 
         // When
         CompletableFuture<Boolean> copied = CompletableFuture.supplyAsync(this::copy);
-        await().until(() -> Integer.valueOf(43).equals(binaries.backupPercent()));
-        Files.createFile(folder.resolve("looked"));
+        await().until(() -> Integer.valueOf(43).equals(tools.backupPercent()));
+        Files.createFile(directory.resolve("looked"));
 
         // Then
         assertThat(copied.get(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(binaries.backupPercent()).isNull();
+        assertThat(tools.backupPercent()).isNull();
     }
 
     @Test
@@ -54,15 +54,15 @@ class BaseBackupTest {
 
         // Then
         assertThat(copy()).isFalse();
-        assertThat(binaries.backupPercent()).isNull();
+        assertThat(tools.backupPercent()).isNull();
     }
 
     private boolean copy() {
-        return binaries.baseBackup(
-                folder.resolve("copy"), Volumes.NONE, spec.nodeOrThrow("pg2"), spec);
+        return tools.baseBackup(
+                directory.resolve("copy"), Volumes.NONE, spec.nodeOrThrow("pg2"), spec);
     }
 
     private void program(String does) {
-        new ScriptedPrograms(folder).define("pg_basebackup", does);
+        new ScriptedPrograms(directory).define("pg_basebackup", does);
     }
 }

@@ -17,7 +17,7 @@ class CloneAttemptsTest {
     private static final Rejoin CLONED =
             new Rejoin("pg3", EPOCH, Rejoin.How.RECLONED, null, Instant.EPOCH, false);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void shouldStopAfterTwoClonesThatNeverStreamed() {
@@ -53,6 +53,6 @@ class CloneAttemptsTest {
     }
 
     private CloneAttempts attempts(Epoch epoch, Optional<Rejoin> last) {
-        return CloneAttempts.of(folder.resolve("clones"), epoch, last);
+        return CloneAttempts.of(directory.resolve("clones"), epoch, last);
     }
 }

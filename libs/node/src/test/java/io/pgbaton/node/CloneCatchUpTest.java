@@ -37,7 +37,7 @@ class CloneCatchUpTest {
 
     private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path bin;
     private Path data;
     private ScriptedPrograms programs;
@@ -45,8 +45,8 @@ class CloneCatchUpTest {
 
     @BeforeEach
     void definePrograms() {
-        bin = folder.resolve("bin");
-        data = folder.resolve("data");
+        bin = dir.resolve("bin");
+        data = dir.resolve("data");
         tools = new PostgresTools(bin);
         programs = new ScriptedPrograms(bin);
         programs.define("psql", "echo '16|2GB|8GB'");

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DataDeletionTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path data;
     private DataDirectory directory;
 
     @BeforeEach
     void anOldPrimary() throws IOException {
-        data = OldPrimaryFiles.createIn(folder);
+        data = OldPrimaryFiles.createIn(dir);
         directory = new DataDirectory(data);
     }
 
@@ -27,14 +27,14 @@ class DataDeletionTest {
     void shouldDeleteTheWorkingDirectoriesButNotArchivedOrDivergedCopies() throws IOException {
         // Given
         for (String name : List.of("before", "copy", "made", "before-1", "kept-2")) {
-            Files.createDirectory(folder.resolve("data.pgbaton-" + name));
+            Files.createDirectory(dir.resolve("data.pgbaton-" + name));
         }
 
         // When
         directory.deletion().deleteDataAndWorkingDirectories();
 
         // Then
-        assertThat(folder.toFile().list())
+        assertThat(dir.toFile().list())
                 .containsExactlyInAnyOrder("data.pgbaton-before-1", "data.pgbaton-kept-2");
     }
 
@@ -44,8 +44,8 @@ class DataDeletionTest {
         directory.deletion().deleteDataKeepingOwnFiles();
 
         // Then
-        assertThat(folder.toFile().list()).containsExactly("data.pgbaton-kept");
-        assertThat(folder.resolve("data.pgbaton-kept/postgresql.conf")).hasContent("port = 5432");
+        assertThat(dir.toFile().list()).containsExactly("data.pgbaton-kept");
+        assertThat(dir.resolve("data.pgbaton-kept/postgresql.conf")).hasContent("port = 5432");
         assertThat(directory.promise()).isEqualTo(Promise.parse("4_77"));
     }
 }

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DataDirectoryTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path data;
     private DataDirectory directory;
 
     @BeforeEach
     void anOldPrimary() throws IOException {
-        data = OldPrimaryFiles.createIn(folder);
+        data = OldPrimaryFiles.createIn(dir);
         directory = new DataDirectory(data);
     }
 
@@ -72,14 +72,16 @@ class DataDirectoryTest {
     @Test
     void shouldRunOneActionAtATimeAndReturnItsResult() {
         // Given
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
 
         // When, Then
-        assertThat(directory.withLock(told::add, () -> true)).isTrue();
-        assertThat(told).isEmpty();
-        assertThat(directory.withLock(told::add, () -> directory.withLock(told::add, () -> true)))
+        assertThat(directory.withLock(reported::add, () -> true)).isTrue();
+        assertThat(reported).isEmpty();
+        assertThat(
+                        directory.withLock(
+                                reported::add, () -> directory.withLock(reported::add, () -> true)))
                 .isFalse();
-        assertThat(told).singleElement().asString().contains("another run");
+        assertThat(reported).singleElement().asString().contains("another run");
     }
 
     @Test
@@ -132,7 +134,7 @@ class DataDirectoryTest {
     @Test
     void shouldRememberTheTablespacesOfDataThatIsMovedAside() throws IOException {
         // Given
-        Path space = Files.createDirectory(folder.resolve("space"));
+        Path space = Files.createDirectory(dir.resolve("space"));
         Files.createSymbolicLink(
                 Files.createDirectory(data.resolve("pg_tblspc")).resolve("16384"), space);
         Volumes volumes = Volumes.of(data);

@@ -16,13 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DataReplacementTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path data;
     private DataDirectory directory;
 
     @BeforeEach
     void anOldPrimary() throws IOException {
-        data = OldPrimaryFiles.createIn(folder);
+        data = OldPrimaryFiles.createIn(dir);
         directory = new DataDirectory(data);
     }
 
@@ -92,14 +92,14 @@ class DataReplacementTest {
         assertThat(afterwards.restoreId()).isEmpty();
         assertThat(data.resolve("postgresql.conf")).hasContent("port = 5432");
         assertThat(data.resolve("dump")).hasBinaryContent(dump);
-        assertThat(folder).isDirectoryNotContaining(path -> !path.equals(data));
+        assertThat(dir).isDirectoryNotContaining(path -> !path.equals(data));
     }
 
     @Test
     void shouldKeepWhatAnEarlierRestoreHasKept() throws IOException {
         // Given
         for (String name : List.of("before", "before-1")) {
-            Files.createDirectory(folder.resolve("data.pgbaton-" + name));
+            Files.createDirectory(dir.resolve("data.pgbaton-" + name));
         }
 
         // When
@@ -107,7 +107,7 @@ class DataReplacementTest {
 
         // Then
         assertThat(directory.paths().previousData()).doesNotExist();
-        assertThat(folder.resolve("data.pgbaton-before-2")).isDirectory();
+        assertThat(dir.resolve("data.pgbaton-before-2")).isDirectory();
     }
 
     @Test

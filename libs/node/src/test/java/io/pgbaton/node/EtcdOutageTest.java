@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdOutageTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private final TestHost host = new TestHost();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> reported = new ArrayList<>();
 
     @Test
     void shouldStartAStandbyWhileEtcdIsUnreachable() throws IOException {
@@ -52,7 +52,7 @@ class EtcdOutageTest {
 
         // Then
         assertThat(mayStart(directory, Duration.ZERO)).isFalse();
-        assertThat(told.getLast()).contains("because a restore is in progress");
+        assertThat(reported.getLast()).contains("because a restore is in progress");
     }
 
     @Test
@@ -71,11 +71,11 @@ class EtcdOutageTest {
     @Test
     void shouldGiveUpOnANodeThatNeverAnswersTheQuery() throws IOException {
         // Given
-        new ScriptedPrograms(folder).define("psql", "exec tail -f /dev/null");
+        new ScriptedPrograms(dir).define("psql", "exec tail -f /dev/null");
 
         // When
         Optional<String> answer =
-                new PostgresTools(folder).select("SELECT 1", "", Duration.ofMillis(1));
+                new PostgresTools(dir).select("SELECT 1", "", Duration.ofMillis(1));
 
         // Then
         assertThat(answer).isEmpty();
@@ -93,7 +93,7 @@ class EtcdOutageTest {
         // Then
         assertThat(result).isEqualTo(Result.UNPROVEN);
         assertThat(mayStart(directory, Duration.ofMinutes(59))).isTrue();
-        assertThat(told.getLast()).endsWith("as ann has allowed: it's \"Zoë's\" \\ rack");
+        assertThat(reported.getLast()).endsWith("as ann has allowed: it's \"Zoë's\" \\ rack");
         assertThat(mayStart(directory, Duration.ofMinutes(60))).isFalse();
     }
 
@@ -127,7 +127,7 @@ class EtcdOutageTest {
     @Test
     void shouldForbidAStartWithoutData() {
         // Given
-        DataDirectory missing = new DataDirectory(folder.resolve("data"));
+        DataDirectory missing = new DataDirectory(dir.resolve("data"));
 
         // When, Then
         assertThat(new EtcdOutage("pg2", missing, new PostgresTools(null)).decide().result())
@@ -159,7 +159,7 @@ class EtcdOutageTest {
             throws IOException {
         // Given
         DataDirectory directory = primaryWithOneStandby();
-        Path bin = folder.resolve("bin");
+        Path bin = dir.resolve("bin");
         new ScriptedPrograms(bin).define("psql", "echo '" + response + "'");
 
         // When, Then
@@ -190,10 +190,10 @@ class EtcdOutageTest {
     @Test
     void shouldRefuseAnOverrideForWhatIsNotADataDirectory() throws IOException {
         // Given
-        Files.createFile(folder.resolve("notes.txt"));
+        Files.createFile(dir.resolve("notes.txt"));
 
         // When, Then
-        assertThatThrownBy(() -> allowStart(new DataDirectory(folder)))
+        assertThatThrownBy(() -> allowStart(new DataDirectory(dir)))
                 .hasMessageContaining("it is not a data directory");
     }
 
@@ -205,7 +205,7 @@ class EtcdOutageTest {
 
     private boolean mayStart(DataDirectory directory, Duration later) {
         return new EtcdOutage("pg2", directory, new PostgresTools(null))
-                .mayStart("no etcd", Samples.NOW.plus(later), told::add);
+                .mayStart("no etcd", Samples.NOW.plus(later), reported::add);
     }
 
     private DataDirectory primaryWithOneStandby() throws IOException {
@@ -226,7 +226,7 @@ class EtcdOutageTest {
     }
 
     private DataDirectory standbyAt(String address) throws IOException {
-        Path data = Files.createDirectory(folder.resolve("data"));
+        Path data = Files.createDirectory(dir.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
         Files.createFile(data.resolve("standby.signal"));
         AutoConf conf = new AutoConf();

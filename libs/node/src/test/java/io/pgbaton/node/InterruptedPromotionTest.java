@@ -21,13 +21,13 @@ class InterruptedPromotionTest {
 
     private static final Fork FORK = new Fork(3, Lsn.parse("0/3000148"), null);
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path data;
     private DataDirectory directory;
 
     @BeforeEach
     void whoseSignalFileIsGone() throws IOException {
-        data = Files.createDirectory(folder.resolve("data"));
+        data = Files.createDirectory(dir.resolve("data"));
         Files.createDirectory(data.resolve("pg_wal"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
         directory = new DataDirectory(data);
@@ -45,24 +45,24 @@ class InterruptedPromotionTest {
     void shouldDetectAPromotionThatHasNotSwitchedItsTimeline(
             String state, int checkpoint, int recovered, boolean half) throws IOException {
         // Given
-        PostgresTools binaries = saying(state, checkpoint, recovered);
+        PostgresTools tools = saying(state, checkpoint, recovered);
 
         // When, Then
-        assertThat(new InterruptedPromotion(directory, FORK).isDetected(binaries)).isEqualTo(half);
+        assertThat(new InterruptedPromotion(directory, FORK).isDetected(tools)).isEqualTo(half);
     }
 
     @Test
     void shouldLeaveAStandbyAndAnEmptyDirectoryAlone() throws IOException {
         // Given
-        PostgresTools binaries = saying("in archive recovery", 3, 3);
-        Path empty = Files.createDirectory(folder.resolve("empty"));
+        PostgresTools tools = saying("in archive recovery", 3, 3);
+        Path empty = Files.createDirectory(dir.resolve("empty"));
 
         // When
         Files.createFile(data.resolve("standby.signal"));
 
         // Then
-        assertThat(new InterruptedPromotion(directory, FORK).isDetected(binaries)).isFalse();
-        assertThat(new InterruptedPromotion(new DataDirectory(empty), FORK).isDetected(binaries))
+        assertThat(new InterruptedPromotion(directory, FORK).isDetected(tools)).isFalse();
+        assertThat(new InterruptedPromotion(new DataDirectory(empty), FORK).isDetected(tools))
                 .isFalse();
     }
 
@@ -85,7 +85,7 @@ class InterruptedPromotionTest {
     }
 
     private PostgresTools saying(String state, int checkpoint, int recovered) throws IOException {
-        Path program = Files.createDirectories(folder.resolve("bin")).resolve("pg_controldata");
+        Path program = Files.createDirectories(dir.resolve("bin")).resolve("pg_controldata");
         Files.writeString(
                 program,
                 """

@@ -16,8 +16,8 @@ final class OldPrimaryFiles {
     private OldPrimaryFiles() {}
 
     /** Creates the directory {@code data} in the given directory, and returns its path. */
-    static Path createIn(Path folder) throws IOException {
-        Path data = Files.createDirectory(folder.resolve("data"));
+    static Path createIn(Path directory) throws IOException {
+        Path data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
         Files.writeString(data.resolve("postgresql.conf"), "port = 5432\n");
         Files.writeString(

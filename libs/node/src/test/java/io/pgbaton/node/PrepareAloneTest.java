@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class PrepareAloneTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final TestHost host = new TestHost();
     private Path data;
 
@@ -29,14 +29,14 @@ class PrepareAloneTest {
         host.store
                 .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology());
-        data = Files.createDirectory(folder.resolve("data"));
+        data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
     }
 
     @Test
     void shouldLeaveTheDataToAServerThatWasStartedMeanwhile() throws IOException {
         // Given
-        Path bin = folder.resolve("bin");
+        Path bin = directory.resolve("bin");
         new ScriptedPrograms(bin)
                 .define(
                         "psql",

@@ -30,7 +30,7 @@ class PrepareEmptyTest {
             echo "pgbaton.promised = '3_7'" >"$to/postgresql.auto.conf"
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final TestHost host = new TestHost();
     private Path data;
 
@@ -39,7 +39,7 @@ class PrepareEmptyTest {
         host.store
                 .put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW))
                 .put(Key.topology("orders"), Samples.topology());
-        data = folder.resolve("data");
+        data = directory.resolve("data");
         program("psql", "echo 7");
         program("pg_basebackup", BACKUP);
     }
@@ -48,7 +48,7 @@ class PrepareEmptyTest {
     @ValueSource(strings = {"", "data", "data/lost+found"})
     void shouldTakeABaseBackupWithoutBeingAsked(String existing) throws IOException {
         // Given
-        Files.createDirectories(folder.resolve(existing));
+        Files.createDirectories(directory.resolve(existing));
 
         // When
         int exit = prepare("pg3");
@@ -56,7 +56,7 @@ class PrepareEmptyTest {
         // Then
         assertThat(exit).as(host.messages()).isZero();
         assertStandby();
-        assertThat(folder.resolve(existing)).isDirectory();
+        assertThat(directory.resolve(existing)).isDirectory();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
                 .isEqualTo("rwx------");
     }
@@ -65,7 +65,7 @@ class PrepareEmptyTest {
     @ValueSource(strings = {"", "data", "data/lost+found"})
     void shouldLeaveTheDirectoryAsItWasWhenTheBackupFails(String existing) throws IOException {
         // Given
-        Files.createDirectories(folder.resolve(existing));
+        Files.createDirectories(directory.resolve(existing));
         program("pg_basebackup", BACKUP + "exit 1");
         List<Path> before = files();
 
@@ -81,7 +81,7 @@ class PrepareEmptyTest {
     @Test
     void shouldStopAfterTwoFailedBaseBackups() throws IOException {
         // Given
-        Path runs = folder.resolve("runs");
+        Path runs = directory.resolve("runs");
         program("pg_basebackup", "echo run >>'%s'; exit 1".formatted(runs));
 
         // When
@@ -130,8 +130,8 @@ class PrepareEmptyTest {
     @Test
     void shouldContinueWithAnEmptyDirectoryThatAnEarlierVersionLeftRenamed() throws IOException {
         // Given
-        Files.createDirectory(folder.resolve("data.pgbaton-work"));
-        Files.createDirectory(folder.resolve("data.pgbaton-kept"));
+        Files.createDirectory(directory.resolve("data.pgbaton-work"));
+        Files.createDirectory(directory.resolve("data.pgbaton-kept"));
 
         // When
         int exit = prepare("pg3");
@@ -170,7 +170,7 @@ class PrepareEmptyTest {
 
     /** Returns all files except the lock file, which is never deleted. */
     private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(
                             file ->
                                     !file.endsWith("data.pgbaton-lock")
@@ -181,10 +181,10 @@ class PrepareEmptyTest {
     }
 
     private void program(String name, String script) {
-        new ScriptedPrograms(folder.resolve("bin")).define(name, script);
+        new ScriptedPrograms(directory.resolve("bin")).define(name, script);
     }
 
     private int prepare(String node) {
-        return host.prepare(node, data, folder.resolve("bin"));
+        return host.prepare(node, data, directory.resolve("bin"));
     }
 }

@@ -60,7 +60,7 @@ class PrepareRejoinTest {
             mkdir -m 700 "${1#*=}" && cd "${1#*=}" && echo 17 >PG_VERSION && mkdir -p base && echo primary >base/table
             """;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final TestHost host = new TestHost();
     private ScriptedPrograms programs;
     private Path data;
@@ -75,13 +75,13 @@ class PrepareRejoinTest {
                 () -> {
                     throw new PreparationException("stopped by the test");
                 };
-        data = folder.resolve("data");
+        data = directory.resolve("data");
         write("data/PG_VERSION", "17");
         write("data/postgresql.conf", "port = 5432");
         write("data/postgresql.auto.conf", "pgbaton.promised = '1_7'");
         write("data/base/table", "own");
         write("bin/calls", "");
-        programs = new ScriptedPrograms(folder.resolve("bin"));
+        programs = new ScriptedPrograms(directory.resolve("bin"));
         programs.define("psql", PSQL);
         programs.define("pg_rewind", REWIND);
         programs.define("pg_basebackup", BACKUP);
@@ -118,7 +118,7 @@ class PrepareRejoinTest {
         programs.define("pg_rewind", DAMAGING_REWIND);
         assertThat(prepare(false)).isEqualTo(1);
         assertThat(host.messages()).contains("amount unknown", "again with --reclone");
-        assertThat(folder.resolve("data.pgbaton-work/base/table")).hasContent("own");
+        assertThat(directory.resolve("data.pgbaton-work/base/table")).hasContent("own");
         assertThat(data).doesNotExist();
 
         // When
@@ -194,7 +194,7 @@ class PrepareRejoinTest {
         // Given
         programs.define("pg_rewind", DAMAGING_REWIND);
         assertThat(prepare(false)).isEqualTo(1);
-        DataFiles.deleteRecursively(folder.resolve("data.pgbaton-work"));
+        DataFiles.deleteRecursively(directory.resolve("data.pgbaton-work"));
         DataFiles.deleteRecursively(new DataDirectory(data).paths().ownFiles());
 
         // When
@@ -203,7 +203,7 @@ class PrepareRejoinTest {
         // Then
         assertThat(exit).as(host.messages()).isZero();
         assertThat(host.messages()).contains("has no data");
-        assertThat(folder.resolve("data.pgbaton-work-rewinding")).doesNotExist();
+        assertThat(directory.resolve("data.pgbaton-work-rewinding")).doesNotExist();
     }
 
     @Test
@@ -216,7 +216,7 @@ class PrepareRejoinTest {
 
         // Then
         assertThat(host.messages()).contains("pg1 is waiting: pg2 is unreachable");
-        assertThat(folder.resolve("data.pgbaton-work/base/table")).hasContent("own");
+        assertThat(directory.resolve("data.pgbaton-work/base/table")).hasContent("own");
         assertThat(calls()).isEmpty();
     }
 
@@ -266,7 +266,7 @@ class PrepareRejoinTest {
         programs.define("pg_basebackup", BACKUP);
         assertThat(prepare(false)).isEqualTo(1);
         assertThat(host.messages()).contains("automatic recloning has stopped");
-        Files.delete(folder.resolve("data.pgbaton-clones"));
+        Files.delete(directory.resolve("data.pgbaton-clones"));
 
         // When
         int exit = prepare(false);
@@ -279,7 +279,7 @@ class PrepareRejoinTest {
     void shouldNotDeleteTheDataIfItsWalDirectoryHasOtherFiles() throws IOException {
         // Given
         write("wal/notes.txt", "");
-        Files.createSymbolicLink(data.resolve("pg_wal"), folder.resolve("wal"));
+        Files.createSymbolicLink(data.resolve("pg_wal"), directory.resolve("wal"));
         programs.define("pg_rewind", DAMAGING_REWIND);
 
         // When
@@ -287,7 +287,7 @@ class PrepareRejoinTest {
 
         // Then
         assertThat(host.messages()).contains("notes.txt is not a WAL file");
-        assertThat(folder.resolve("data.pgbaton-work/base/table")).hasContent("own");
+        assertThat(directory.resolve("data.pgbaton-work/base/table")).hasContent("own");
     }
 
     @Test
@@ -310,7 +310,7 @@ class PrepareRejoinTest {
     @Test
     void shouldRecoverFromACrashWithTheNodesConfigurationAndKeepTheWal() throws IOException {
         // Given
-        Path settings = Files.move(data.resolve("postgresql.conf"), folder.resolve("main.conf"));
+        Path settings = Files.move(data.resolve("postgresql.conf"), directory.resolve("main.conf"));
         write("data/postmaster.opts", "postgres \"-c\" \"config_file=" + settings + "\"");
         write("data/global/pg_control", control("Database cluster state: in production"));
 
@@ -319,7 +319,7 @@ class PrepareRejoinTest {
 
         // Then
         assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
-        assertThat(folder.resolve("bin/recoveries"))
+        assertThat(directory.resolve("bin/recoveries"))
                 .content()
                 .contains(
                         "config_file=" + settings,
@@ -339,7 +339,7 @@ class PrepareRejoinTest {
 
         // Then
         assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
-        assertThat(folder.resolve("bin/recoveries")).content().contains("config_file=/dev/null");
+        assertThat(directory.resolve("bin/recoveries")).content().contains("config_file=/dev/null");
     }
 
     @Test
@@ -352,7 +352,7 @@ class PrepareRejoinTest {
 
         // Then
         assertRejoined(exit, Rejoin.How.REWOUND, "rewind");
-        assertThat(folder.resolve("bin/recoveries")).doesNotExist();
+        assertThat(directory.resolve("bin/recoveries")).doesNotExist();
     }
 
     @Test
@@ -418,7 +418,7 @@ class PrepareRejoinTest {
         int exit = prepare(true);
 
         // Then
-        Path previous = folder.resolve("data.pgbaton-before");
+        Path previous = directory.resolve("data.pgbaton-before");
         assertRejoined(exit, Rejoin.How.RECLONED, "backup");
         assertThat(previous.resolve("base/table")).hasContent("own");
         assertThat(recorded()).extracting(Rejoin::lost).isEqualTo(oneCommit());
@@ -502,7 +502,7 @@ class PrepareRejoinTest {
         assertThat(data.resolve("postgresql.auto.conf"))
                 .content()
                 .contains("127.0.0.12", "pgbaton_2_pg1", "pgbaton_none");
-        assertThat(folder.resolve("data.pgbaton-work-rewinding")).doesNotExist();
+        assertThat(directory.resolve("data.pgbaton-work-rewinding")).doesNotExist();
         assertThat(recorded()).extracting(Rejoin::how).isEqualTo(how);
         assertThat(host.messages()).contains(how.label() + "; starts as a standby of pg2");
     }
@@ -520,11 +520,11 @@ class PrepareRejoinTest {
     }
 
     private List<String> calls() throws IOException {
-        return Files.readAllLines(folder.resolve("bin/calls"));
+        return Files.readAllLines(directory.resolve("bin/calls"));
     }
 
     private void write(String path, String content) throws IOException {
-        Path file = folder.resolve(path);
+        Path file = directory.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a seal that commits while {@code node prepare} reads etcd. */
 class PrepareSealTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final TestHost host = new TestHost();
 
     /**
@@ -28,9 +28,9 @@ class PrepareSealTest {
         // Given
         host.store.put(Key.spec("orders"), new StoredSpec(Samples.YAML, "ann", Samples.NOW));
         Samples.sealedAfterReads(host.store, reads);
-        Path data = Files.createDirectory(folder.resolve("data"));
+        Path data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
-        Path noPrograms = folder.resolve("bin");
+        Path noPrograms = directory.resolve("bin");
 
         // When
         int exit = host.prepare("pg1", data, noPrograms);

@@ -22,21 +22,21 @@ import org.junit.jupiter.api.io.TempDir;
 class SitePreparationStepsTest {
     /** While pg1 queries the other site's node, pg2 is promoted. */
     @Test
-    void I8_shouldNotStartAPrimaryBasedOnEtcdStateReadBeforeQueryingOtherNodes(@TempDir Path folder)
-            throws IOException {
+    void I8_shouldNotStartAPrimaryBasedOnEtcdStateReadBeforeQueryingOtherNodes(
+            @TempDir Path directory) throws IOException {
         // Given
-        Path asked = folder.resolve("asked");
+        Path asked = directory.resolve("asked");
         Files.writeString(
-                folder.resolve("psql"), "#!/bin/sh\ntouch " + asked + "\necho '1.5|1_7'\n");
+                directory.resolve("psql"), "#!/bin/sh\ntouch " + asked + "\necho '1.5|1_7'\n");
         Files.setPosixFilePermissions(
-                folder.resolve("psql"), PosixFilePermissions.fromString("rwx------"));
-        Path wal = Files.createDirectories(folder.resolve("data/pg_wal"));
+                directory.resolve("psql"), PosixFilePermissions.fromString("rwx------"));
+        Path wal = Files.createDirectories(directory.resolve("data/pg_wal"));
         Files.createFile(wal.resolve("000000010000000000000001"));
-        SitePreparationSteps turn =
+        SitePreparationSteps siteSteps =
                 new SitePreparationSteps(
                         "pg1",
-                        new DataDirectory(folder.resolve("data")),
-                        new PostgresTools(folder),
+                        new DataDirectory(directory.resolve("data")),
+                        new PostgresTools(directory),
                         text -> {});
         MemoryStore store =
                 new MemoryStore()
@@ -49,7 +49,7 @@ class SitePreparationStepsTest {
 
         // When
         PreparationPlan plan =
-                turn.planAfterQueries(
+                siteSteps.planAfterQueries(
                         () -> {
                             store.put(
                                     Key.topology("orders"),
@@ -63,7 +63,7 @@ class SitePreparationStepsTest {
                                                     new Promise(Epoch.FIRST, 7),
                                                     false,
                                                     false),
-                                    turn);
+                                    siteSteps);
                         });
 
         // Then

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 class SystemIdentifierCheckTest {
 
     private final ClusterSpec spec = ClusterSpecReader.read(Samples.YAML, "cluster.yaml");
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private Path data;
 
     @BeforeEach
     void aNodeWithData() throws IOException {
-        data = folder.resolve("data");
+        data = directory.resolve("data");
         Files.createDirectories(data.resolve("global"));
         Files.writeString(data.resolve("global/pg_control"), "");
         program("psql", "echo '7000|3|0/3000060|postgres'");
@@ -57,11 +57,11 @@ class SystemIdentifierCheckTest {
     }
 
     private void check() {
-        new SystemIdentifierCheck(new PostgresTools(folder))
+        new SystemIdentifierCheck(new PostgresTools(directory))
                 .check("pg1", data, spec.nodeOrThrow("pg2"), spec);
     }
 
     private void program(String name, String does) {
-        new ScriptedPrograms(folder).define(name, does);
+        new ScriptedPrograms(directory).define(name, does);
     }
 }

@@ -25,7 +25,7 @@ class UpgradeStepTest {
 
     private static final String NODE = "pg1-18";
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private final MemoryStore store = new MemoryStore();
     private final List<String> messages = new ArrayList<>();
     private Path data;
@@ -36,7 +36,7 @@ class UpgradeStepTest {
                 .put(
                         Key.majorUpgrade("orders"),
                         Samples.upgrade().withState(MajorUpgrade.State.REMOVING, null));
-        data = OldPrimaryFiles.createIn(folder);
+        data = OldPrimaryFiles.createIn(directory);
     }
 
     @Test

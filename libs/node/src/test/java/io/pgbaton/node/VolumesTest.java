@@ -17,14 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class VolumesTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void shouldDeleteThisServersFilesAndLeaveTheRest() throws IOException {
         // Given
-        Path data = Files.createDirectories(folder.resolve("data"));
-        Path space = Files.createDirectories(folder.resolve("space"));
-        Path log = Files.createDirectories(folder.resolve("log"));
+        Path data = Files.createDirectories(directory.resolve("data"));
+        Path space = Files.createDirectories(directory.resolve("space"));
+        Path log = Files.createDirectories(directory.resolve("log"));
         Files.writeString(data.resolve("PG_VERSION"), "17\n");
         Files.createDirectories(space.resolve("PG_17_202406281/5"));
         Files.createDirectories(space.resolve("PG_16_202307071/5"));
@@ -32,7 +32,7 @@ class VolumesTest {
         Files.createDirectories(data.resolve("pg_tblspc"));
         Files.createSymbolicLink(data.resolve("pg_tblspc/16400"), space);
         Files.createSymbolicLink(data.resolve("pg_wal"), log);
-        Path noted = folder.resolve("noted");
+        Path noted = directory.resolve("noted");
         Volumes.of(data).write(noted);
 
         // When: the data directory has been deleted
@@ -54,9 +54,9 @@ class VolumesTest {
     @Test
     void shouldRefuseADirectoryThatARunningServerUses() throws IOException {
         // Given
-        Path log = Files.createDirectories(folder.resolve("log"));
-        Path living = Files.createDirectories(folder.resolve("living"));
-        Path copy = Files.createDirectories(folder.resolve("copy"));
+        Path log = Files.createDirectories(directory.resolve("log"));
+        Path living = Files.createDirectories(directory.resolve("living"));
+        Path copy = Files.createDirectories(directory.resolve("copy"));
         for (Path data : List.of(living, copy)) {
             Files.writeString(data.resolve("PG_VERSION"), "17\n");
             Files.createSymbolicLink(data.resolve("pg_wal"), log);
@@ -80,7 +80,7 @@ class VolumesTest {
     @Test
     void shouldRefuseToEmptyAWalDirectoryThatHasOtherFiles() throws IOException {
         // Given
-        Path log = Files.createDirectories(folder.resolve("log"));
+        Path log = Files.createDirectories(directory.resolve("log"));
         Files.createFile(log.resolve("00000002.history"));
         Path invoices = Files.createDirectory(log.resolve("invoices"));
         Volumes volumes = new Volumes(List.of(), Optional.of(log), "17");

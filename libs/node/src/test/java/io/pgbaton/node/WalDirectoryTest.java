@@ -14,18 +14,18 @@ class WalDirectoryTest {
 
     private static final int SEGMENT = 16 << 20;
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void shouldFindTheNewestTimelineAmongSegments() throws IOException {
         // Given
         segment("000000010000000000000003");
         segment("0000000A0000000000000003");
-        Files.createFile(folder.resolve("0000000B.history"));
-        Files.createDirectory(folder.resolve("archive_status"));
+        Files.createFile(directory.resolve("0000000B.history"));
+        Files.createDirectory(directory.resolve("archive_status"));
 
         // When
-        WalDirectory wal = new WalDirectory(folder);
+        WalDirectory wal = new WalDirectory(directory);
 
         // Then
         assertThat(wal.timeline()).hasValue(10);
@@ -37,7 +37,7 @@ class WalDirectoryTest {
         segment("000000010000000200000003");
 
         // When
-        WalDirectory wal = new WalDirectory(folder);
+        WalDirectory wal = new WalDirectory(directory);
 
         // Then
         assertThat(wal.segment(1, Lsn.parse("2/3000148"))).hasValue("000000010000000200000003");
@@ -54,7 +54,7 @@ class WalDirectoryTest {
         segment("000000020000000300000001");
 
         // When
-        WalDirectory wal = new WalDirectory(folder);
+        WalDirectory wal = new WalDirectory(directory);
 
         // Then
         assertThat(wal.last("000000010000000200000003")).isEqualTo("000000010000000300000000");
@@ -64,7 +64,7 @@ class WalDirectoryTest {
     @Test
     void shouldFindNothingIfTheDirectoryIsMissing() {
         // When
-        WalDirectory wal = new WalDirectory(folder.resolve("none"));
+        WalDirectory wal = new WalDirectory(directory.resolve("none"));
 
         // Then
         assertThat(wal.timeline()).isEmpty();
@@ -72,7 +72,7 @@ class WalDirectoryTest {
     }
 
     private void segment(String name) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(folder.resolve(name).toFile(), "rw")) {
+        try (RandomAccessFile file = new RandomAccessFile(directory.resolve(name).toFile(), "rw")) {
             file.setLength(SEGMENT);
         }
     }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WorkingDataTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path dir;
     private Path data;
     private DataDirectory directory;
 
     @BeforeEach
     void anOldPrimary() throws IOException {
-        data = OldPrimaryFiles.createIn(folder);
+        data = OldPrimaryFiles.createIn(dir);
         directory = new DataDirectory(data);
     }
 
@@ -43,7 +43,7 @@ class WorkingDataTest {
         assertThat(conf.get("primary_conninfo")).isEqualTo("host='pg2' port=5432");
         assertThat(conf.get("default_transaction_read_only")).isEqualTo("off");
         assertThat(conf.get("synchronous_standby_names")).isEqualTo("ANY 1 (\"pg3\")");
-        assertThat(folder).isDirectoryNotContaining(path -> !path.equals(data));
+        assertThat(dir).isDirectoryNotContaining(path -> !path.equals(data));
     }
 
     /** The source's certificates, memory settings and addresses must not replace the node's. */
@@ -124,7 +124,7 @@ class WorkingDataTest {
     @Test
     void shouldReplaceTheDataAtTheTargetOfALink() throws IOException {
         // Given
-        Path disk = Files.move(data, Files.createDirectory(folder.resolve("disk")).resolve("pg"));
+        Path disk = Files.move(data, Files.createDirectory(dir.resolve("disk")).resolve("pg"));
         Files.createSymbolicLink(data, disk);
         DataDirectory linked = new DataDirectory(data);
 
@@ -139,7 +139,7 @@ class WorkingDataTest {
         assertThat(data).isSymbolicLink();
         assertThat(disk.resolve("standby.signal")).exists();
         assertThat(disk.resolve("postgresql.conf")).hasContent("port = 5432");
-        assertThat(folder).isDirectoryNotContaining("glob:**pgbaton*");
+        assertThat(dir).isDirectoryNotContaining("glob:**pgbaton*");
     }
 
     @Test

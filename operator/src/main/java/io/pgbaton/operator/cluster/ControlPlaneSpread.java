@@ -34,13 +34,13 @@ public final class ControlPlaneSpread {
                 .ifPresent(
                         placement ->
                                 byComponent.forEach(
-                                        (component, moves) ->
-                                                advance(placement, component, moves)));
+                                        (component, rebalancing) ->
+                                                advance(placement, component, rebalancing)));
     }
 
-    private void advance(Placement placement, String component, Rebalancing moves) {
+    private void advance(Placement placement, String component, Rebalancing rebalancing) {
         Optional<Pod> next =
-                moves.next(
+                rebalancing.next(
                         placement.pods(component), _ -> true, placement, plane.clock().instant());
         if (next.isPresent() && plane.objects().evict(next.get())) {
             LOG.infof(

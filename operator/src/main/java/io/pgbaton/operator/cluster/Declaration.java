@@ -84,12 +84,12 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
         String cluster = file.spec().name();
         boolean recover = resource.recoveryRequested();
         boolean suspended = takeOverFromDeletedResource(volumes);
-        ClusterSnapshot keys = ClusterSnapshot.read(plane.store(), cluster);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(plane.store(), cluster);
         if (volumes.exist()
                 && !suspended
                 && !recover
-                && keys.declaredFile().current().isEmpty()
-                && keys.get(Key.topology(cluster)).isEmpty()) {
+                && snapshot.declaredFile().current().isEmpty()
+                && snapshot.get(Key.topology(cluster)).isEmpty()) {
             // With a file but no topology, every node would start unchanged, including an old
             // primary.
             throw new NotAccepted(
@@ -108,7 +108,7 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
                                                     "remove the annotation " + BatonCluster.RECOVER)
                                     : refused.message());
             case Admitted admitted -> {
-                admitted.previousSpec().ifPresent(before -> checkEdit(before, keys, volumes));
+                admitted.previousSpec().ifPresent(before -> checkEdit(before, snapshot, volumes));
                 boolean differs =
                         recover
                                 || admitted.previousSpec().isEmpty()
@@ -155,10 +155,10 @@ record Declaration(ControlPlane plane, Blueprint blueprint, ClusterFile file) {
         return true;
     }
 
-    private void checkEdit(ClusterSpec before, ClusterSnapshot keys, Volumes volumes) {
+    private void checkEdit(ClusterSpec before, ClusterSnapshot snapshot, Volumes volumes) {
         UnsafeEdits.requireNewVolumes(before, file.spec(), volumes);
-        Topology topology = keys.value(Key.topology(keys.cluster()));
-        ParameterReport report = keys.value(Key.parameters(keys.cluster()));
+        Topology topology = snapshot.value(Key.topology(snapshot.cluster()));
+        ParameterReport report = snapshot.value(Key.parameters(snapshot.cluster()));
         if (topology != null) {
             UnsafeEdits.requireRestartable(
                     before,

@@ -16,11 +16,11 @@ import java.util.Optional;
 final class NodePlacement {
 
     private final ControlPlane plane;
-    private final Rebalancing moves;
+    private final Rebalancing rebalancing;
 
     NodePlacement(ControlPlane plane) {
         this.plane = plane;
-        this.moves = new Rebalancing(plane.hosts()::fits);
+        this.rebalancing = new Rebalancing(plane.hosts()::fits);
     }
 
     /**
@@ -57,7 +57,7 @@ final class NodePlacement {
                 .filter(_ -> spare)
                 .flatMap(
                         placement ->
-                                moves.next(
+                                rebalancing.next(
                                         Names.podsOf(Names.POSTGRES, pods),
                                         pod ->
                                                 !pod.getMetadata()

@@ -13,7 +13,7 @@ public final class QuietPeriod {
     /**
      * Bounds the delay for what no watch reports, such as a deleted Service or a changed Secret.
      */
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MAX_DURATION = Duration.ofSeconds(30);
 
     private Optional<?> state = Optional.empty();
     private Instant end = Instant.MIN;
@@ -25,7 +25,7 @@ public final class QuietPeriod {
      */
     public void begin(Optional<?> before, Instant now) {
         state = before;
-        end = now.plus(LONGEST);
+        end = now.plus(MAX_DURATION);
     }
 
     /**

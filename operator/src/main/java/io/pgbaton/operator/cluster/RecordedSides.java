@@ -33,15 +33,15 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
      */
     static RecordedSides of(ControlPlane plane, BatonCluster resource) {
         Names names = Names.of(resource);
-        ClusterSnapshot keys = ClusterSnapshot.read(plane.store(), names.cluster());
+        ClusterSnapshot snapshot = ClusterSnapshot.read(plane.store(), names.cluster());
         Optional<String> primary =
-                Optional.ofNullable(keys.value(Key.topology(names.cluster())))
+                Optional.ofNullable(snapshot.value(Key.topology(names.cluster())))
                         .map(Topology::primary);
         Optional<Integer> running =
                 plane.objects()
                         .statefulSet(names.namespace(), names.name(), names.labels())
                         .map(NodeSet::version);
-        MajorUpgrade upgrade = keys.value(Key.majorUpgrade(names.cluster()));
+        MajorUpgrade upgrade = snapshot.value(Key.majorUpgrade(names.cluster()));
         if (primary.isPresent() && running.isPresent()) {
             return of(plane, resource, side(names, primary.get(), running.get()), upgrade);
         }
@@ -50,7 +50,7 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
                 primary.or(
                         () ->
                                 Optional.ofNullable(
-                                                keys.value(SuspendedCluster.key(names.cluster())))
+                                                snapshot.value(SuspendedCluster.key(names.cluster())))
                                         .filter(_ -> volumes.exist())
                                         .map(SuspendedCluster::topology)
                                         .map(Topology::primary));
@@ -61,7 +61,7 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
         Side active =
                 known.or(
                                 () ->
-                                        keys.declaredFile()
+                                        snapshot.declaredFile()
                                                 .readIfParsable()
                                                 .map(spec -> spec.nodes().getFirst().name()))
                         .map(node -> side(names, node, original))

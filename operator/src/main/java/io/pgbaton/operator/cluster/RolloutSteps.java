@@ -104,13 +104,13 @@ final class RolloutSteps {
                 new EtcdOperations(plane.store(), Names.of(resource).cluster(), plane.clock());
         try {
             if (requests.tryAttempt(List.of(version, step), plane.clock().instant())) {
-                Requester by =
+                Requester requester =
                         Declaration.requester(
                                 resource,
                                 step instanceof Rollout.Step.Move
                                         ? "two nodes share a host or zone"
                                         : "the resource was changed");
-                lastRequest = operations.submit(request.apply(by.reason()), by.author()).id();
+                lastRequest = operations.submit(request.apply(requester.reason()), requester.author()).id();
             }
             String failure =
                     Optional.ofNullable(lastRequest)

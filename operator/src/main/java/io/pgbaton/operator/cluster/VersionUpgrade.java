@@ -39,7 +39,7 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
 
     /** Returns the upgrade that is in progress. */
     Optional<MajorUpgrade> open() {
-        return Optional.ofNullable(latest).filter(order -> !order.hasEnded());
+        return Optional.ofNullable(latest).filter(upgrade -> !upgrade.hasEnded());
     }
 
     /**
@@ -49,8 +49,8 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
      */
     void requireAllowedEdit() {
         int wanted = blueprint.spec().postgres();
-        MajorUpgrade order = open().orElse(null);
-        if (order == null) {
+        MajorUpgrade upgrade = open().orElse(null);
+        if (upgrade == null) {
             if (wanted < active()) {
                 throw new NotAccepted(
                         "VersionLowered",
@@ -60,19 +60,19 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
             return;
         }
         String problem;
-        if (wanted != order.to() && order.moved()) {
+        if (wanted != upgrade.to() && upgrade.moved()) {
             problem =
                     "PostgreSQL %1$d is active; set spec.postgres to %1$d, or run pgbaton major-upgrade switchback to cancel the upgrade"
-                            .formatted(order.to());
-        } else if (wanted != order.to() && wanted != order.from()) {
+                            .formatted(upgrade.to());
+        } else if (wanted != upgrade.to() && wanted != upgrade.from()) {
             problem =
                     "set spec.postgres to %d to continue the upgrade, or to %d to cancel it"
-                            .formatted(order.to(), order.from());
+                            .formatted(upgrade.to(), upgrade.from());
         } else if (blueprint.resource().newPasswordsRequested()) {
             problem =
                     "pgbaton's passwords cannot be replaced during a major upgrade; remove the annotation "
                             + BatonCluster.NEW_PASSWORDS;
-        } else if (recorded().filter(mark -> !mark.equals(mark(order.to()))).isPresent()) {
+        } else if (recorded().filter(mark -> !mark.equals(mark(upgrade.to()))).isPresent()) {
             problem =
                     "nodes, databases, roles, parameters, backup and metrics cannot be changed during a major upgrade; revert the edit until it has ended";
         } else {
@@ -87,11 +87,11 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
      */
     Map<String, String> files(Map<String, String> parameters) {
         if (open().isPresent()) {
-            return open().filter(order -> order.state() == MajorUpgrade.State.BUILDING)
+            return open().filter(upgrade -> upgrade.state() == MajorUpgrade.State.BUILDING)
                     .map(
-                            order ->
+                            upgrade ->
                                     Map.of(
-                                            "parameters-" + order.to() + ".sql",
+                                            "parameters-" + upgrade.to() + ".sql",
                                             DatabaseScript.initialParameters(parameters)))
                     .orElse(Map.of());
         }
@@ -104,13 +104,13 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
      * Cancels the upgrade if {@code spec.postgres} was reverted, and returns the condition
      * Progressing.
      */
-    Finding follow(MajorUpgrade order) {
-        if (!isRecorded(order.to())) {
-            annotate(mark(order.to()));
+    Finding follow(MajorUpgrade upgrade) {
+        if (!isRecorded(upgrade.to())) {
+            annotate(mark(upgrade.to()));
         }
-        if (blueprint.spec().postgres() == order.from()
-                && !order.moved()
-                && order.state() != MajorUpgrade.State.REMOVING) {
+        if (blueprint.spec().postgres() == upgrade.from()
+                && !upgrade.moved()
+                && upgrade.state() != MajorUpgrade.State.REMOVING) {
             requests()
                     .removeInactiveSide(
                             Declaration.requester(
@@ -118,13 +118,13 @@ record VersionUpgrade(ControlPlane plane, Blueprint blueprint, @Nullable MajorUp
                             false);
         }
         return Finding.yes(
-                switch (order.state()) {
+                switch (upgrade.state()) {
                     case BUILDING -> "UpgradeBuilding";
                     case ASKED, EXCHANGED -> "UpgradeSwitching";
-                    case FOLLOWING, LOST -> order.moved() ? "UpgradeSwitched" : "UpgradeReady";
+                    case FOLLOWING, LOST -> upgrade.moved() ? "UpgradeSwitched" : "UpgradeReady";
                     case REMOVING, OVER -> "UpgradeRemoving";
                 },
-                order.describe() + ".");
+                upgrade.describe() + ".");
     }
 
     /**

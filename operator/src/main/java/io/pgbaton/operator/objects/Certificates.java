@@ -69,7 +69,7 @@ public record Certificates(Names names, BatonClusterSpec spec) {
                 names.nodeUser(),
                 List.of(Services.READ_ONLY, Services.PRIMARY),
                 Side.all(names, Side.UNSTATED).stream()
-                        .flatMap(side -> side.nodes(BatonClusterSpec.MOST_PODS).stream())
+                        .flatMap(side -> side.nodes(BatonClusterSpec.MAX_PODS).stream())
                         .map(names::host));
     }
 
@@ -77,7 +77,7 @@ public record Certificates(Names names, BatonClusterSpec spec) {
         return subject(
                 names.poolUser(),
                 List.of(Services.READ_WRITE),
-                IntStream.range(0, BatonClusterSpec.MOST_PODS).mapToObj(names::poolHost));
+                IntStream.range(0, BatonClusterSpec.MAX_PODS).mapToObj(names::poolHost));
     }
 
     /** Returns the certificate of a server that is also a client of etcd. */

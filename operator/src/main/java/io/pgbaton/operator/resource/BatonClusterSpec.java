@@ -54,7 +54,7 @@ public record BatonClusterSpec(
      * The largest number of nodes, and of pools. The certificates name that many, so that scaling
      * does not change them.
      */
-    public static final int MOST_PODS = 9;
+    public static final int MAX_PODS = 9;
 
     /** The volume of each node. */
     @JsonIgnoreProperties(ignoreUnknown = true)

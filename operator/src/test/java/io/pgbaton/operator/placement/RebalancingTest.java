@@ -21,7 +21,7 @@ class RebalancingTest {
     private static final Instant NOW = Instant.EPOCH;
     private static final List<Pod> DOUBLED = List.of(pod("a", "h1"), pod("b", "h1"));
 
-    private final Rebalancing moves = new Rebalancing((_, _) -> true);
+    private final Rebalancing rebalancing = new Rebalancing((_, _) -> true);
 
     @ParameterizedTest
     @CsvSource(
@@ -39,7 +39,7 @@ class RebalancingTest {
     void shouldMoveAPodOnlyIfAnotherHostAcceptsIt(
             String disk, String ready, String spec, boolean moved) {
         assertThat(
-                        moves.next(DOUBLED, _ -> true, with(host("h2", disk, ready, spec)), NOW)
+                        rebalancing.next(DOUBLED, _ -> true, with(host("h2", disk, ready, spec)), NOW)
                                 .isPresent())
                 .isEqualTo(moved);
     }
@@ -47,39 +47,39 @@ class RebalancingTest {
     @Test
     void shouldTryOnceIfTheSchedulerPutsThePodBack() {
         // Given
-        assertThat(next(moves, DOUBLED, 0)).contains("a");
-        assertThat(next(moves, DOUBLED, 100)).contains("a");
+        assertThat(next(rebalancing, DOUBLED, 0)).contains("a");
+        assertThat(next(rebalancing, DOUBLED, 100)).contains("a");
 
         // When
-        assertThat(next(moves, List.of(pod("b", "h1")), 110)).isEmpty();
+        assertThat(next(rebalancing, List.of(pod("b", "h1")), 110)).isEmpty();
 
         // Then
-        assertThat(next(moves, List.of(pod("a2", "h1"), pod("b", "h1")), 9999)).isEmpty();
+        assertThat(next(rebalancing, List.of(pod("a2", "h1"), pod("b", "h1")), 9999)).isEmpty();
     }
 
     @Test
     void shouldContinueIfAPodWentToAHostThatWasUncordonedMeanwhile() {
         // Given
-        assertThat(next(moves, List.of(pod("a", "h1"), pod("b", "h1"), pod("c", "h1")), 0))
+        assertThat(next(rebalancing, List.of(pod("a", "h1"), pod("b", "h1"), pod("c", "h1")), 0))
                 .contains("a");
 
         // When
         List<Pod> pods = List.of(pod("a2", "h3"), pod("b", "h1"), pod("c", "h1"));
 
         // Then
-        assertThat(next(moves, pods, 1)).contains("b");
+        assertThat(next(rebalancing, pods, 1)).contains("b");
     }
 
     @Test
     void shouldMoveAgainAfterTheNextDrain() {
         // Given
-        next(moves, DOUBLED, 0);
+        next(rebalancing, DOUBLED, 0);
 
         // When
-        assertThat(next(moves, List.of(pod("a2", "h2"), pod("b", "h1")), 1)).isEmpty();
+        assertThat(next(rebalancing, List.of(pod("a2", "h2"), pod("b", "h1")), 1)).isEmpty();
 
         // Then
-        assertThat(next(moves, List.of(pod("a3", "h1"), pod("b", "h1")), 2)).contains("a3");
+        assertThat(next(rebalancing, List.of(pod("a3", "h1"), pod("b", "h1")), 2)).contains("a3");
     }
 
     @Test
@@ -104,7 +104,7 @@ class RebalancingTest {
         unready.getStatus().setConditions(List.of());
 
         // Then
-        assertThat(next(moves, List.of(pod("a", "h1"), unready), 0)).isEmpty();
+        assertThat(next(rebalancing, List.of(pod("a", "h1"), unready), 0)).isEmpty();
     }
 
     @Test
@@ -124,8 +124,8 @@ class RebalancingTest {
                 .containsExactly(true, false);
     }
 
-    private static Optional<String> next(Rebalancing moves, List<Pod> pods, int second) {
-        return moves.next(
+    private static Optional<String> next(Rebalancing rebalancing, List<Pod> pods, int second) {
+        return rebalancing.next(
                         pods,
                         _ -> true,
                         with(host("h2", "ssd", "True", "")),

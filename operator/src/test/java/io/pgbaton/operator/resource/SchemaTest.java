@@ -68,7 +68,7 @@ class SchemaTest {
                             Resources.schema()
                                     .at("/properties/spec/properties/" + field + "/maximum")
                                     .asInt())
-                    .isBetween(1, BatonClusterSpec.MOST_PODS);
+                    .isBetween(1, BatonClusterSpec.MAX_PODS);
         }
     }
 

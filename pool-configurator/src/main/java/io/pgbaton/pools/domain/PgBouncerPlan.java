@@ -77,19 +77,19 @@ public record PgBouncerPlan(
      *
      * @param seen the highest epoch seen so far
      */
-    public List<PgBouncerAction> next(Epoch seen, PgBouncerSnapshot look) {
-        Optional<PgBouncerAction.Refuse> refusal = refusal(seen, look.fragment());
+    public List<PgBouncerAction> next(Epoch seen, PgBouncerSnapshot snapshot) {
+        Optional<PgBouncerAction.Refuse> refusal = refusal(seen, snapshot.fragment());
         if (refusal.isPresent()) {
             return List.of(refusal.get());
         }
         List<PgBouncerAction> actions = new ArrayList<>();
-        boolean led = led(look);
+        boolean led = led(snapshot);
         if (queue) {
-            pauses(look, actions);
+            pauses(snapshot, actions);
         } else if (led) {
-            resumes(look, actions);
+            resumes(snapshot, actions);
         }
-        if (!look.fragment().equals(fragment().text())) {
+        if (!snapshot.fragment().equals(fragment().text())) {
             actions.add(new PgBouncerAction.WriteFragment(fragment()));
             actions.add(
                     led && !queue
@@ -102,7 +102,7 @@ public record PgBouncerPlan(
             return actions;
         }
         if (!queue) {
-            addKills(look, actions);
+            addKills(snapshot, actions);
         }
         return actions;
     }
@@ -111,15 +111,15 @@ public record PgBouncerPlan(
      * Returns a description of how the pool differs from its declared state, or empty if it does
      * not.
      */
-    public Optional<String> drift(PgBouncerSnapshot look) {
+    public Optional<String> drift(PgBouncerSnapshot snapshot) {
         List<String> found = new ArrayList<>();
-        if (look.fragment().isEmpty()) {
+        if (snapshot.fragment().isEmpty()) {
             found.add("include file missing");
-        } else if (!look.fragment().equals(fragment().text())) {
+        } else if (!snapshot.fragment().equals(fragment().text())) {
             found.add("include file modified");
         }
         for (String name : databases) {
-            DatabaseState database = look.databases().get(name);
+            DatabaseState database = snapshot.databases().get(name);
             if (database == null) {
                 found.add(name + " missing");
             } else {
@@ -142,24 +142,24 @@ public record PgBouncerPlan(
                 + (queue ? ", paused" : ", not paused");
     }
 
-    private boolean led(PgBouncerSnapshot look) {
+    private boolean led(PgBouncerSnapshot snapshot) {
         return databases.stream()
-                .map(name -> look.databases().get(name))
+                .map(name -> snapshot.databases().get(name))
                 .allMatch(database -> database != null && database.routesTo(target));
     }
 
-    private void pauses(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
+    private void pauses(PgBouncerSnapshot snapshot, List<PgBouncerAction> actions) {
         for (String name : databases) {
-            DatabaseState database = look.databases().get(name);
+            DatabaseState database = snapshot.databases().get(name);
             if (database != null && !database.paused()) {
                 actions.add(new PgBouncerAction.Pause(name));
             }
         }
     }
 
-    private void resumes(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
+    private void resumes(PgBouncerSnapshot snapshot, List<PgBouncerAction> actions) {
         for (String name : databases) {
-            DatabaseState database = look.databases().get(name);
+            DatabaseState database = snapshot.databases().get(name);
             if (database != null && database.paused() && !byHand.contains(name)) {
                 actions.add(new PgBouncerAction.Resume(name));
             }
@@ -172,15 +172,15 @@ public record PgBouncerPlan(
      * connections to the old address. This way no client is disconnected merely because PgBouncer
      * resolves a host name differently than the configurator.
      */
-    private void addKills(PgBouncerSnapshot look, List<PgBouncerAction> actions) {
-        if (look.targetAddresses().isEmpty()) {
+    private void addKills(PgBouncerSnapshot snapshot, List<PgBouncerAction> actions) {
+        if (snapshot.targetAddresses().isEmpty()) {
             return;
         }
         for (String name : databases) {
             List<ServerConnection> strays =
-                    look.servers().stream()
+                    snapshot.servers().stream()
                             .filter(s -> s.database().equals(name))
-                            .filter(s -> !reaches(s, look))
+                            .filter(s -> !reaches(s, snapshot))
                             .filter(s -> s.inUse() && s.closing())
                             .toList();
             if (!strays.isEmpty()) {
@@ -189,8 +189,8 @@ public record PgBouncerPlan(
         }
     }
 
-    private boolean reaches(ServerConnection server, PgBouncerSnapshot look) {
-        return server.port() == target.port() && look.targetAddresses().contains(server.address());
+    private boolean reaches(ServerConnection server, PgBouncerSnapshot snapshot) {
+        return server.port() == target.port() && snapshot.targetAddresses().contains(server.address());
     }
 
     private static Optional<PgBouncerAction.Refuse> refuse(String reason) {

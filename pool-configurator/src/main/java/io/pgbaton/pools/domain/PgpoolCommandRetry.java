@@ -18,16 +18,16 @@ public record PgpoolCommandRetry(Target target, PgpoolAction action, Instant at,
      * The time allowed for a command to take effect. A command takes tens of milliseconds, and PCP
      * is then unavailable for one second.
      */
-    public static final Duration PATIENCE = Duration.ofSeconds(3);
+    public static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    private static final int MOST = 4;
+    private static final int MAX_DOUBLINGS = 4;
 
     /**
      * Returns whether this command is for the given target, and recent enough that it may still
      * take effect.
      */
     public boolean mayStillTakeEffect(Target to, Instant now) {
-        return target.equals(to) && now.isBefore(at.plus(PATIENCE));
+        return target.equals(to) && now.isBefore(at.plus(TIMEOUT));
     }
 
     /**
@@ -40,7 +40,7 @@ public record PgpoolCommandRetry(Target target, PgpoolAction action, Instant at,
         if (last == null || !last.target.equals(target) || !last.action.equals(action)) {
             return new PgpoolCommandRetry(target, action, now, 1);
         }
-        Duration pause = PATIENCE.multipliedBy(1L << Math.min(last.times - 1, MOST));
+        Duration pause = TIMEOUT.multipliedBy(1L << Math.min(last.times - 1, MAX_DOUBLINGS));
         return now.isBefore(last.at.plus(pause))
                 ? null
                 : new PgpoolCommandRetry(target, action, now, last.times + 1);

@@ -21,8 +21,8 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
     public static final ReattachBackoff NONE = new ReattachBackoff(Map.of());
 
     private static final Duration FIRST = Duration.ofSeconds(30);
-    private static final Duration LONGEST = Duration.ofHours(1);
-    private static final Duration STAYED = Duration.ofMinutes(15);
+    private static final Duration MAX_DELAY = Duration.ofHours(1);
+    private static final Duration STABLE_AFTER = Duration.ofMinutes(15);
 
     public ReattachBackoff {
         nodes = Map.copyOf(nodes);
@@ -39,7 +39,7 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
     public record NodeBackoff(
             int tries, Instant next, @Nullable Instant usedSince, boolean counted) {
 
-        private static final NodeBackoff FRESH = new NodeBackoff(0, Instant.MIN, null, false);
+        private static final NodeBackoff INITIAL = new NodeBackoff(0, Instant.MIN, null, false);
 
         private NodeBackoff tried(Instant now) {
             return new NodeBackoff(tries + 1, now.plus(pause(tries)), null, true);
@@ -51,7 +51,7 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
                 return new NodeBackoff(back.tries, back.next, now, true);
             }
             Duration enough = pause(tries).multipliedBy(2);
-            Duration stayed = enough.compareTo(STAYED) > 0 ? enough : STAYED;
+            Duration stayed = enough.compareTo(STABLE_AFTER) > 0 ? enough : STABLE_AFTER;
             return now.isBefore(usedSince.plus(stayed))
                     ? this
                     : new NodeBackoff(0, Instant.MIN, usedSince, true);
@@ -74,14 +74,14 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
                         after.put(node, trial.used(now));
                     }
                 });
-        out.forEach(node -> after.put(node, nodes.getOrDefault(node, NodeBackoff.FRESH).out()));
+        out.forEach(node -> after.put(node, nodes.getOrDefault(node, NodeBackoff.INITIAL).out()));
         return new ReattachBackoff(after);
     }
 
     /** Returns the state after an attempt to reattach a node. */
     public ReattachBackoff afterAttempt(String node, Instant now) {
         Map<String, NodeBackoff> after = new HashMap<>(nodes);
-        after.merge(node, NodeBackoff.FRESH.tried(now), (old, first) -> old.tried(now));
+        after.merge(node, NodeBackoff.INITIAL.tried(now), (old, first) -> old.tried(now));
         return new ReattachBackoff(after);
     }
 
@@ -93,6 +93,6 @@ public record ReattachBackoff(Map<String, NodeBackoff> nodes) {
 
     private static Duration pause(int tries) {
         Duration pause = FIRST.multipliedBy(1L << Math.min(tries, 7));
-        return pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
+        return pause.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : pause;
     }
 }

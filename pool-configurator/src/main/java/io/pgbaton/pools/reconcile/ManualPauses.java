@@ -26,7 +26,7 @@ final class ManualPauses {
      * The time by which another configurator may start or end a pause earlier or later than this
      * one.
      */
-    private static final Duration APART = Duration.ofSeconds(5);
+    private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     private final ManualChanges maintenance;
     private final InstantSource clock;
@@ -98,10 +98,10 @@ final class ManualPauses {
             found = now;
             return Verdict.DOUBTFUL;
         }
-        if (queued.isAfter(now.minus(APART.multipliedBy(2)))) {
+        if (queued.isAfter(now.minus(TOLERANCE.multipliedBy(2)))) {
             return Verdict.LEFT_BEHIND;
         }
-        if (now.isBefore(found.plus(APART))) {
+        if (now.isBefore(found.plus(TOLERANCE))) {
             return Verdict.DOUBTFUL;
         }
         Set<String> more = new HashSet<>(names());

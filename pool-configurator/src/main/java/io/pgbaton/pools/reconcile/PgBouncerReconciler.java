@@ -29,7 +29,7 @@ final class PgBouncerReconciler implements PoolReconciler {
 
     private static final Logger LOG = Logger.getLogger(PgBouncerReconciler.class);
     private static final Duration PAUSE_ANSWER = Duration.ofMillis(20);
-    private static final int LOOKS = 8;
+    private static final int MAX_PASSES = 8;
 
     /**
      * How long the pause of a switchover waits for server logins. The wait is part of the drain
@@ -45,7 +45,7 @@ final class PgBouncerReconciler implements PoolReconciler {
     private final PoolReporter reporter;
     private final LastCheck last;
     private final Runnable paused;
-    private final ManualPauses byHand;
+    private final ManualPauses manualPauses;
     private final ConnectionRenewal renewal;
     private final InstantSource clock;
     private @Nullable PgBouncerPlan verified;
@@ -78,7 +78,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         this.paused = paused;
         this.clock = clock;
         this.renewal = new ConnectionRenewal(identity, pgbouncer, clock);
-        this.byHand = new ManualPauses(pgbouncer.maintenance(), clock);
+        this.manualPauses = new ManualPauses(pgbouncer.maintenance(), clock);
     }
 
     @Override
@@ -95,12 +95,12 @@ final class PgBouncerReconciler implements PoolReconciler {
         }
         List<String> databases = identity.spec().databases();
         renewal.declare(target.check());
-        byHand.refreshIfPending();
+        manualPauses.refreshIfPending();
         if (queue) {
-            byHand.recordConfiguratorPause();
+            manualPauses.recordConfiguratorPause();
         }
         PgBouncerPlan plan =
-                new PgBouncerPlan(identity.cluster(), target, databases, queue, byHand.names());
+                new PgBouncerPlan(identity.cluster(), target, databases, queue, manualPauses.names());
         last.settled(plan.equals(verified) && last.settled());
         if (newPause) {
             pauseRequested = clock.instant();
@@ -117,33 +117,33 @@ final class PgBouncerReconciler implements PoolReconciler {
         }
         pauseRequested = null;
         brief = false;
-        for (int i = 0; i < LOOKS; i++) {
+        for (int i = 0; i < MAX_PASSES; i++) {
             boolean asItWas = i == 0 && plan.equals(verified);
-            PgBouncerSnapshot look = look();
-            byHand.retainPaused(paused(look));
-            if (asItWas && isStillSettled(plan, seen, look)) {
+            PgBouncerSnapshot snapshot = look();
+            manualPauses.retainPaused(paused(snapshot));
+            if (asItWas && isStillSettled(plan, seen, snapshot)) {
                 brief = true;
-                byHand.clearPending();
+                manualPauses.clearPending();
                 return verified(plan);
             }
-            List<PgBouncerAction> actions = plan(plan, seen, look);
+            List<PgBouncerAction> actions = plan(plan, seen, snapshot);
             if (queue && onlyUnpaused(actions) && pgbouncer.console().isGloballyPaused()) {
                 return verified(plan);
             }
             Outcome left =
-                    asItWas && onlyPaused(actions) ? handleUnexplainedPause(plan, look) : null;
+                    asItWas && onlyPaused(actions) ? handleUnexplainedPause(plan, snapshot) : null;
             if (left != null) {
                 return left;
             }
             if (asItWas && !refused(actions)) {
-                Optional<String> drift = plan.drift(look);
+                Optional<String> drift = plan.drift(snapshot);
                 drift.ifPresent(
                         d -> reporter.drifted(plan.target().epoch(), plan.expectation(), d));
             }
             if (actions.isEmpty()) {
                 renewal.advance(queue);
                 fullCheckDue = clock.instant().plus(FULL_CHECK);
-                byHand.clearPending();
+                manualPauses.clearPending();
                 return verified(plan);
             }
             if (actions.getFirst() instanceof PgBouncerAction.Refuse refusal) {
@@ -163,12 +163,12 @@ final class PgBouncerReconciler implements PoolReconciler {
     }
 
     /** Returns whether the routes are as declared, and nothing else needs a check yet. */
-    private boolean isStillSettled(PgBouncerPlan plan, Epoch seen, PgBouncerSnapshot look) {
+    private boolean isStillSettled(PgBouncerPlan plan, Epoch seen, PgBouncerSnapshot snapshot) {
         return !plan.queue()
                 && last.settled()
                 && renewal.isIdle()
                 && clock.instant().isBefore(fullCheckDue)
-                && plan.next(seen, look).isEmpty();
+                && plan.next(seen, snapshot).isEmpty();
     }
 
     /**
@@ -207,7 +207,7 @@ final class PgBouncerReconciler implements PoolReconciler {
         for (String database : last.databases().keySet()) {
             try {
                 if (identity.spec().databases().contains(database)
-                        && !byHand.names().contains(database)) {
+                        && !manualPauses.names().contains(database)) {
                     pgbouncer.console().resume(database);
                 }
             } catch (ConsoleFailure e) {
@@ -222,17 +222,17 @@ final class PgBouncerReconciler implements PoolReconciler {
         pgbouncer.fragment().close();
     }
 
-    private List<PgBouncerAction> plan(PgBouncerPlan plan, Epoch seen, PgBouncerSnapshot look)
+    private List<PgBouncerAction> plan(PgBouncerPlan plan, Epoch seen, PgBouncerSnapshot snapshot)
             throws ConsoleFailure {
-        List<PgBouncerAction> actions = plan.next(seen, look);
+        List<PgBouncerAction> actions = plan.next(seen, snapshot);
         if (!actions.isEmpty() || plan.queue()) {
             return actions;
         }
         return plan.next(
                 seen,
                 new PgBouncerSnapshot(
-                        look.fragment(),
-                        look.databases(),
+                        snapshot.fragment(),
+                        snapshot.databases(),
                         pgbouncer.console().servers(),
                         pgbouncer.addresses().apply(plan.target().host())));
     }
@@ -241,12 +241,12 @@ final class PgBouncerReconciler implements PoolReconciler {
      * Handles databases that are paused for no known reason. Returns the outcome of the run, or
      * null if the databases should be resumed.
      */
-    private @Nullable Outcome handleUnexplainedPause(PgBouncerPlan plan, PgBouncerSnapshot look)
+    private @Nullable Outcome handleUnexplainedPause(PgBouncerPlan plan, PgBouncerSnapshot snapshot)
             throws ConsoleFailure {
-        return switch (byHand.classify(paused(look))) {
+        return switch (manualPauses.classify(paused(snapshot))) {
             case DOUBTFUL -> Outcome.RECHECK;
             case BY_HAND -> {
-                String found = "paused by an operator, and left paused: " + byHand.names();
+                String found = "paused by an operator, and left paused: " + manualPauses.names();
                 reporter.drifted(plan.target().epoch(), plan.expectation(), found);
                 yield Outcome.RESTART;
             }
@@ -264,8 +264,8 @@ final class PgBouncerReconciler implements PoolReconciler {
                 && actions.stream().allMatch(PgBouncerAction.Pause.class::isInstance);
     }
 
-    private Set<String> paused(PgBouncerSnapshot look) {
-        return look.databases().values().stream()
+    private Set<String> paused(PgBouncerSnapshot snapshot) {
+        return snapshot.databases().values().stream()
                 .filter(DatabaseState::paused)
                 .map(DatabaseState::name)
                 .filter(identity.spec().databases()::contains)

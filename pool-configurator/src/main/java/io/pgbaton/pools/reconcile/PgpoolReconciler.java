@@ -54,9 +54,9 @@ final class PgpoolReconciler implements PoolReconciler {
     private final PgpoolStandbys standbys;
     private final PgpoolQuarantine quarantine;
     private @Nullable Target served;
-    private @Nullable PgpoolCommandRetry order;
+    private @Nullable PgpoolCommandRetry retry;
     private @Nullable LeftToLeader left;
-    private @Nullable Instant troubledSince;
+    private @Nullable Instant failingSince;
 
     PgpoolReconciler(
             PoolIdentity identity,
@@ -96,9 +96,9 @@ final class PgpoolReconciler implements PoolReconciler {
             return Outcome.REFUSED;
         }
         PgpoolPlan plan = new PgpoolPlan(target, declaration.timeline());
-        boolean told =
-                (order != null && order.target().equals(target)) || hasPendingCommand(target);
-        if (served != null && !served.node().equals(target.node()) && !told) {
+        boolean reported =
+                (retry != null && retry.target().equals(target)) || hasPendingCommand(target);
+        if (served != null && !served.node().equals(target.node()) && !reported) {
             // Send the command first, because a test session might wait for the old primary's dead
             // host.
             sendCommand(plan);
@@ -166,18 +166,18 @@ final class PgpoolReconciler implements PoolReconciler {
      * Handles a pgpool that routes to the target, and attaches or detaches its standbys from the
      * second check on.
      *
-     * @param trouble a problem that remains despite the correct routing, or null if there is none
+     * @param problem a problem that remains despite the correct routing, or null if there is none
      */
-    private Outcome onRouted(PgpoolPlan plan, Set<String> streaming, @Nullable String trouble) {
+    private Outcome onRouted(PgpoolPlan plan, Set<String> streaming, @Nullable String problem) {
         Target target = plan.target();
         boolean first = !target.equals(served);
         served = target;
-        order = null;
+        retry = null;
         left = null;
         last.recordResponse(databases(target));
         last.settled(true);
         if (first) {
-            troubledSince = null;
+            failingSince = null;
             return Outcome.SETTLED;
         }
         try {
@@ -194,10 +194,10 @@ final class PgpoolReconciler implements PoolReconciler {
                     "not reattaching standbys because etcd is unavailable %s reason=%s",
                     identity, e.getMessage());
         }
-        if (trouble != null) {
-            return onProblem(plan, trouble);
+        if (problem != null) {
+            return onProblem(plan, problem);
         }
-        troubledSince = null;
+        failingSince = null;
         return Outcome.SETTLED;
     }
 
@@ -248,9 +248,9 @@ final class PgpoolReconciler implements PoolReconciler {
                 && clock.instant().isBefore(left.until())) {
             return true;
         }
-        return order != null
-                && !(order.action() instanceof PgpoolAction.Attach)
-                && order.mayStillTakeEffect(target, clock.instant());
+        return retry != null
+                && !(retry.action() instanceof PgpoolAction.Attach)
+                && retry.mayStillTakeEffect(target, clock.instant());
     }
 
     /**
@@ -268,11 +268,11 @@ final class PgpoolReconciler implements PoolReconciler {
             }
             if ((left == null || !left.target().equals(target))
                     && access.pgpool().isWatchdogStandby()) {
-                left = new LeftToLeader(target, clock.instant().plus(PgpoolCommandRetry.PATIENCE));
+                left = new LeftToLeader(target, clock.instant().plus(PgpoolCommandRetry.TIMEOUT));
                 return null;
             }
             PgpoolCommandRetry next =
-                    PgpoolCommandRetry.next(order, target, action, clock.instant());
+                    PgpoolCommandRetry.next(retry, target, action, clock.instant());
             if (next == null || !access.claim().tryClaim(target.epoch())) {
                 return null;
             }
@@ -282,7 +282,7 @@ final class PgpoolReconciler implements PoolReconciler {
             if (!onlyThePrimary) {
                 recordManualDetaches(backends, target);
             }
-            order = next;
+            retry = next;
             perform(action);
             return null;
         } catch (ConsoleFailure | StoreUnavailable e) {
@@ -322,10 +322,10 @@ final class PgpoolReconciler implements PoolReconciler {
      */
     private Outcome onProblem(PgpoolPlan plan, String reason) {
         Instant now = clock.instant();
-        if (troubledSince == null) {
-            troubledSince = now;
+        if (failingSince == null) {
+            failingSince = now;
         }
-        boolean lasting = !now.isBefore(troubledSince.plus(PgpoolCommandRetry.PATIENCE));
+        boolean lasting = !now.isBefore(failingSince.plus(PgpoolCommandRetry.TIMEOUT));
         if (lasting) {
             last.settled(false);
             reporter.reportFailure(plan.target().epoch(), reason);

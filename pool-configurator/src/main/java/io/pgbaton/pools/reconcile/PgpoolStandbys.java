@@ -24,7 +24,7 @@ final class PgpoolStandbys {
     private final ManualChanges maintenance;
     private final InstantSource clock;
     private final Set<String> judged = new HashSet<>();
-    private ReattachBackoff comebacks = ReattachBackoff.NONE;
+    private ReattachBackoff reattachBackoff = ReattachBackoff.NONE;
     private Set<String> streaming = Set.of();
     private boolean noneKept;
 
@@ -63,7 +63,7 @@ final class PgpoolStandbys {
                         .map(PgpoolBackend::node)
                         .filter(node -> !used.contains(node) && !node.equals(primary))
                         .collect(toSet());
-        comebacks = comebacks.afterCheck(used, out, clock.instant());
+        reattachBackoff = reattachBackoff.afterCheck(used, out, clock.instant());
         judged.retainAll(out);
         if (out.isEmpty() && noneKept) {
             return out;
@@ -71,7 +71,7 @@ final class PgpoolStandbys {
         Set<String> due =
                 out.stream()
                         .filter(streaming::contains)
-                        .filter(node -> comebacks.due(node, clock.instant()))
+                        .filter(node -> reattachBackoff.due(node, clock.instant()))
                         .collect(toSet());
         Set<String> kept = manuallyDetached(backends, out, due);
         due.removeAll(kept);
@@ -80,7 +80,7 @@ final class PgpoolStandbys {
 
     /** Records an attempt to reattach a node. */
     void reattached(String node) {
-        comebacks = comebacks.afterAttempt(node, clock.instant());
+        reattachBackoff = reattachBackoff.afterAttempt(node, clock.instant());
     }
 
     /**

@@ -42,19 +42,19 @@ public final class PoolWorker implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(PoolWorker.class);
     private static final Duration RETRY = Duration.ofMillis(100);
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(1);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(1);
 
     /**
      * The delay before rechecking a change that another configurator may have made. By then this
      * configurator will long have received the same update from etcd.
      */
-    private static final Duration DOUBT = Duration.ofMillis(300);
+    private static final Duration RECHECK_DELAY = Duration.ofMillis(300);
 
     /** The polling interval while a switchover waits for the pool's transactions to finish. */
-    private static final Duration UNTIL_QUIET = Duration.ofMillis(5);
+    private static final Duration QUIET_TIMEOUT = Duration.ofMillis(5);
 
     /** The polling interval while a command to reroute the pool has not taken effect yet. */
-    private static final Duration UNTIL_THERE = Duration.ofMillis(20);
+    private static final Duration REROUTE_POLL_INTERVAL = Duration.ofMillis(20);
 
     /** The polling interval while a command waits for a moment without server logins. */
     private static final Duration UNTIL_NO_LOGINS = Duration.ofMillis(250);
@@ -75,8 +75,8 @@ public final class PoolWorker implements AutoCloseable {
     private volatile PoolState state = new PoolState.Waiting();
     private volatile boolean closed;
     private @Nullable Epoch seen;
-    private boolean pauseTold;
-    private Epoch quietTold = Epoch.NONE;
+    private boolean pauseReported;
+    private Epoch quietReported = Epoch.NONE;
 
     /**
      * Creates a worker without starting it.
@@ -89,7 +89,7 @@ public final class PoolWorker implements AutoCloseable {
         this.ports = ports;
         this.bound = bound;
         this.interval = interval;
-        this.retries = new Backoff(RETRY, Collections.min(List.of(interval, LONGEST_RETRY)));
+        this.retries = new Backoff(RETRY, Collections.min(List.of(interval, MAX_RETRY)));
         this.reporter = new PoolReporter(identity, ports);
         this.last = new LastCheck(ports.clock());
         this.reconciler =
@@ -223,13 +223,13 @@ public final class PoolWorker implements AutoCloseable {
             return switch (outcome) {
                 case SETTLED -> settled(after, target, began);
                 case RESTART -> Duration.ZERO;
-                case UNDERWAY -> UNTIL_THERE;
-                case RECHECK -> DOUBT;
+                case UNDERWAY -> REROUTE_POLL_INTERVAL;
+                case RECHECK -> RECHECK_DELAY;
                 case REFUSED -> interval;
             };
         } catch (ConsoleFailure | IOException e) {
             reporter.reportFailure(target.epoch(), String.valueOf(e.getMessage()));
-            boolean urgent = after.queues() || pauseTold || after instanceof Turning;
+            boolean urgent = after.queues() || pauseReported || after instanceof Turning;
             return urgent ? RETRY : retries.next();
         }
     }
@@ -241,18 +241,18 @@ public final class PoolWorker implements AutoCloseable {
         state = current.afterVerification();
         Instant now = ports.clock().instant();
         if (current instanceof Paused paused) {
-            if (!pauseTold) {
-                pauseTold = true;
+            if (!pauseReported) {
+                pauseReported = true;
                 reporter.paused(paused.reason().text(), Duration.between(paused.since(), now));
             }
             if (!notifyWhenDrained()) {
-                return UNTIL_QUIET;
+                return QUIET_TIMEOUT;
             }
         } else {
-            if (pauseTold && !(current instanceof Turning)) {
+            if (pauseReported && !(current instanceof Turning)) {
                 reporter.resumed(why(current));
             }
-            pauseTold = false;
+            pauseReported = false;
             Duration took = Duration.between(current instanceof Turning t ? t.since() : began, now);
             if (current instanceof Turning) {
                 ports.meter().recordApplied(took);
@@ -272,13 +272,13 @@ public final class PoolWorker implements AutoCloseable {
                 || !(paused.reason()
                         instanceof PauseReason.Recovering(Epoch epoch, boolean planned))
                 || !planned
-                || epoch.equals(quietTold)) {
+                || epoch.equals(quietReported)) {
             return true;
         }
         if (!reconciler.isDrained()) {
             return false;
         }
-        quietTold = epoch;
+        quietReported = epoch;
         reporter.recordDrainedAsync(epoch);
         return true;
     }

@@ -26,20 +26,20 @@ class PgpoolPatienceProperties {
     void shouldBackOffReattachingANodeThatKeepsBeingDetached(
             @ForAll @IntRange(min = 2, max = 600) int stays, @ForAll boolean byOther) {
         // Given
-        ReattachBackoff comebacks = ReattachBackoff.NONE;
+        ReattachBackoff reattachBackoff = ReattachBackoff.NONE;
         int tries = 0;
         Instant usedUntil = START;
 
         // When
         for (Instant now = START; now.isBefore(START.plus(DAY)); now = now.plusSeconds(1)) {
             boolean used = now.isBefore(usedUntil);
-            comebacks =
-                    comebacks.afterCheck(
+            reattachBackoff =
+                    reattachBackoff.afterCheck(
                             used ? Set.of("pg3") : Set.of(), used ? Set.of() : Set.of("pg3"), now);
-            if (!used && comebacks.due("pg3", now)) {
+            if (!used && reattachBackoff.due("pg3", now)) {
                 tries++;
                 usedUntil = now.plusSeconds(stays);
-                comebacks = byOther ? comebacks : comebacks.afterAttempt("pg3", now);
+                reattachBackoff = byOther ? reattachBackoff : reattachBackoff.afterAttempt("pg3", now);
             }
         }
 
@@ -52,7 +52,7 @@ class PgpoolPatienceProperties {
             @ForAll @IntRange(min = 2, max = 48) int hours) {
         // Given
         Instant end = START.plus(Duration.ofHours(hours));
-        ReattachBackoff comebacks =
+        ReattachBackoff reattachBackoff =
                 ReattachBackoff.NONE
                         .afterCheck(Set.of(), Set.of("pg3"), START)
                         .afterAttempt("pg3", START)
@@ -60,7 +60,7 @@ class PgpoolPatienceProperties {
                         .afterCheck(Set.of("pg3"), Set.of(), end);
 
         // When
-        ReattachBackoff gone = comebacks.afterCheck(Set.of(), Set.of("pg3"), end);
+        ReattachBackoff gone = reattachBackoff.afterCheck(Set.of(), Set.of("pg3"), end);
 
         // Then
         assertThat(gone.due("pg3", end)).isTrue();
@@ -72,17 +72,17 @@ class PgpoolPatienceProperties {
         // Given
         Target target = new Target(new Epoch(4), "pg2", "10.0.0.2", 5432);
         PgpoolAction lead = new PgpoolAction.SetPrimary(1);
-        PgpoolCommandRetry order = new PgpoolCommandRetry(target, lead, START, 1);
+        PgpoolCommandRetry retry = new PgpoolCommandRetry(target, lead, START, 1);
         Duration hour = Duration.ofHours(1);
 
         // When
         for (Instant now = START; now.isBefore(START.plus(hour)); now = now.plusMillis(look)) {
-            PgpoolCommandRetry next = PgpoolCommandRetry.next(order, target, lead, now);
-            order = next == null ? order : next;
+            PgpoolCommandRetry next = PgpoolCommandRetry.next(retry, target, lead, now);
+            retry = next == null ? retry : next;
         }
 
         // Then: the command is repeated after 3 s, 6 s, and so on up to 48 s
-        assertThat(order.times()).isBetween(70, 80);
+        assertThat(retry.times()).isBetween(70, 80);
     }
 
     @Property(tries = 20)

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ManualPausesTest {
 
-    private static final Duration LOOK = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final PoolDeclaration AT_1 = Declarations.of(1, "pg1").build();
 
     @AutoClose private final PoolFixture fixture = new PoolFixture();
@@ -121,7 +121,7 @@ class ManualPausesTest {
             throws ConsoleFailure, IOException {
         for (int i = 0; i < times; i++) {
             reconciler.run(declared, queue, queue && i == 0, Epoch.NONE, () -> false);
-            now = now.plus(LOOK);
+            now = now.plus(POLL_INTERVAL);
         }
     }
 }

@@ -19,15 +19,15 @@ public record AgedObservation(NodeObserved seen, Duration age, Duration validity
      * The maximum age of an observation. An older one proves neither that a node is alive nor that
      * it is dead.
      */
-    public static final Duration FRESH = Duration.ofSeconds(1);
+    public static final Duration MAX_AGE = Duration.ofSeconds(1);
 
     /** An answer that takes longer than this is slow. Equals the monitors' default timeout. */
-    public static final Duration SLOW = Duration.ofMillis(400);
+    public static final Duration SLOW_LATENCY = Duration.ofMillis(400);
 
     private static final Duration RECENT = Duration.ofSeconds(10);
 
     public AgedObservation(NodeObserved seen, Duration age) {
-        this(seen, age, FRESH);
+        this(seen, age, MAX_AGE);
     }
 
     public boolean fresh() {

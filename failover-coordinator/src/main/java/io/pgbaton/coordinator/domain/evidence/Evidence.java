@@ -51,7 +51,7 @@ public record Evidence(
      */
     public Evidence since(String node, Duration ago) {
         Map<String, AgedObservation> newer = new HashMap<>(of(node));
-        newer.values().removeIf(sighting -> sighting.age().compareTo(ago) > 0);
+        newer.values().removeIf(observation -> observation.age().compareTo(ago) > 0);
         return with(node, newer);
     }
 
@@ -62,8 +62,8 @@ public record Evidence(
     public Evidence servedSince(String node, Duration ago) {
         Map<String, AgedObservation> left = new HashMap<>();
         of(node).forEach(
-                        (vantage, sighting) ->
-                                sighting.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
+                        (vantage, observation) ->
+                                observation.servedSince(ago).ifPresent(s -> left.put(vantage, s)));
         return with(node, left);
     }
 
@@ -74,9 +74,9 @@ public record Evidence(
         return new Evidence(others, backlogs);
     }
 
-    private Evidence with(String node, Map<String, AgedObservation> sightings) {
+    private Evidence with(String node, Map<String, AgedObservation> observations) {
         Map<String, Map<String, AgedObservation>> all = new HashMap<>(byNode);
-        all.put(node, sightings);
+        all.put(node, observations);
         return new Evidence(all, backlogs);
     }
 
@@ -121,9 +121,9 @@ public record Evidence(
      */
     public Duration slowestLatency() {
         double slowest = 0;
-        for (Map<String, AgedObservation> sightings : byNode.values()) {
+        for (Map<String, AgedObservation> observations : byNode.values()) {
             double[] millis =
-                    sightings.values().stream()
+                    observations.values().stream()
                             .filter(s -> s.fresh() && s.answered())
                             .mapToDouble(s -> s.seen().latencyMillis())
                             .sorted()

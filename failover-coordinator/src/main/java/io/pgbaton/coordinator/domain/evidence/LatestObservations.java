@@ -46,7 +46,7 @@ public final class LatestObservations {
      */
     private static final long LEAP_NANOS = Duration.ofMillis(500).toNanos();
 
-    private static final Duration UNKNOWN = AgedObservation.FRESH.plusNanos(1);
+    private static final Duration UNKNOWN = AgedObservation.MAX_AGE.plusNanos(1);
 
     private record Entry(NodeObserved seen, long arrivedNanos, long skew) {}
 
@@ -64,7 +64,7 @@ public final class LatestObservations {
             long base, long baseAt, long windowStart, long settledOn, long settledAt) {
 
         static Transit first(long skew, long now) {
-            return new Transit(skew, now, now, skew, now + AgedObservation.FRESH.toNanos());
+            return new Transit(skew, now, now, skew, now + AgedObservation.MAX_AGE.toNanos());
         }
 
         /**
@@ -84,7 +84,7 @@ public final class LatestObservations {
                     now,
                     turned ? now : windowStart,
                     turned || leapt ? best : settledOn,
-                    leapt ? now + AgedObservation.FRESH.toNanos() : settledAt);
+                    leapt ? now + AgedObservation.MAX_AGE.toNanos() : settledAt);
         }
 
         private long drifted(long now) {
@@ -164,7 +164,7 @@ public final class LatestObservations {
     }
 
     private static boolean expired(Entry known, long nanos) {
-        return nanos - known.arrivedNanos() > AgedObservation.FRESH.toNanos();
+        return nanos - known.arrivedNanos() > AgedObservation.MAX_AGE.toNanos();
     }
 
     private static long epochNanos(Instant at) {

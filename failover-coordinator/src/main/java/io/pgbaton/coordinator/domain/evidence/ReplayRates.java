@@ -28,7 +28,7 @@ public final class ReplayRates {
     private static final long STEP_NANOS = Duration.ofMillis(200).toNanos();
 
     /** A smaller backlog may be an incomplete last record, which is never replayed. */
-    private static final long SMALLEST = 128 << 10;
+    private static final long MIN_BACKLOG_BYTES = 128 << 10;
 
     private record Sample(long nanos, long received, long replayed) {
         long backlog() {
@@ -52,7 +52,7 @@ public final class ReplayRates {
             return;
         }
         Sample sample = new Sample(nanos, Lsn.parse(received).bytes(), Lsn.parse(replayed).bytes());
-        if (sample.backlog() < SMALLEST) {
+        if (sample.backlog() < MIN_BACKLOG_BYTES) {
             samples.remove(node);
             return;
         }

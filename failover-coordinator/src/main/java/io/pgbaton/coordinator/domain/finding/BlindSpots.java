@@ -22,43 +22,43 @@ final class BlindSpots {
     private BlindSpots() {}
 
     static List<Finding> of(
-            ClusterSpec spec, String primary, Evidence evidence, ComponentStatus parts) {
-        Set<String> telling = telling(spec, evidence);
+            ClusterSpec spec, String primary, Evidence evidence, ComponentStatus components) {
+        Set<String> reporting = telling(spec, evidence);
         List<Finding> found = new ArrayList<>();
-        boolean few = telling.size() < spec.failover().majority();
+        boolean few = reporting.size() < spec.failover().majority();
         for (String vantage : spec.failover().vantages()) {
-            if (parts.overloaded().contains(vantage)) {
-                found.add(overloaded(spec, vantage, telling, parts));
-            } else if (!telling.contains(vantage)) {
+            if (components.overloaded().contains(vantage)) {
+                found.add(overloaded(spec, vantage, reporting, components));
+            } else if (!reporting.contains(vantage)) {
                 found.add(
                         new Finding(
-                                Kind.MONITOR_MISSING, vantage, few, missing(vantage, few, parts)));
+                                Kind.MONITOR_MISSING, vantage, few, missing(vantage, few, components)));
             }
         }
         for (ClusterSpec.Node node : spec.nodes()) {
-            notSeen(spec, node.name(), primary, evidence.of(node.name()), telling)
+            notSeen(spec, node.name(), primary, evidence.of(node.name()), reporting)
                     .ifPresent(found::add);
         }
         return found;
     }
 
     private static Set<String> telling(ClusterSpec spec, Evidence evidence) {
-        Set<String> telling = new TreeSet<>();
+        Set<String> reporting = new TreeSet<>();
         for (ClusterSpec.Node node : spec.nodes()) {
             evidence.of(node.name())
                     .forEach(
-                            (vantage, sighting) -> {
-                                if (sighting.fresh()) {
-                                    telling.add(vantage);
+                            (vantage, observation) -> {
+                                if (observation.fresh()) {
+                                    reporting.add(vantage);
                                 }
                             });
         }
-        return telling;
+        return reporting;
     }
 
     private static Finding overloaded(
-            ClusterSpec spec, String vantage, Set<String> telling, ComponentStatus parts) {
-        long fit = telling.stream().filter(other -> !parts.overloaded().contains(other)).count();
+            ClusterSpec spec, String vantage, Set<String> reporting, ComponentStatus components) {
+        long fit = reporting.stream().filter(other -> !components.overloaded().contains(other)).count();
         boolean few = fit < spec.failover().majority();
         return new Finding(
                 Kind.MONITOR_OVERLOADED,
@@ -70,8 +70,8 @@ final class BlindSpots {
                                 few ? "; until then, a silent primary is not replaced" : ""));
     }
 
-    private static String missing(String vantage, boolean few, ComponentStatus parts) {
-        String address = parts.monitors().get(vantage);
+    private static String missing(String vantage, boolean few, ComponentStatus components) {
+        String address = components.monitors().get(vantage);
         String why =
                 address == null
                         ? "no health-monitor is running at vantage %s; start one there"
@@ -85,24 +85,24 @@ final class BlindSpots {
             ClusterSpec spec,
             String node,
             String primary,
-            Map<String, AgedObservation> sightings,
-            Set<String> telling) {
+            Map<String, AgedObservation> observations,
+            Set<String> reporting) {
         Map<String, AgedObservation> blind = new TreeMap<>();
         boolean alive = false;
-        for (String vantage : telling) {
-            AgedObservation sighting = sightings.get(vantage);
-            if (sighting == null || !sighting.fresh()) {
+        for (String vantage : reporting) {
+            AgedObservation observation = observations.get(vantage);
+            if (observation == null || !observation.fresh()) {
                 continue;
             }
-            alive |= sighting.alive();
-            if (!sighting.answered()) {
-                blind.put(vantage, sighting);
+            alive |= observation.alive();
+            if (!observation.answered()) {
+                blind.put(vantage, observation);
             }
         }
         if (!alive || blind.isEmpty()) {
             return Optional.empty();
         }
-        int seeing = telling.size() - blind.size();
+        int seeing = reporting.size() - blind.size();
         boolean critical = node.equals(primary) && seeing < spec.failover().majority();
         return Optional.of(
                 new Finding(

@@ -23,13 +23,13 @@ final class Condition {
     }
 
     /** Describes why the vantages cannot read a node's state. */
-    static String describeUnreadable(Collection<AgedObservation> sightings) {
+    static String describeUnreadable(Collection<AgedObservation> observations) {
         Optional<AgedObservation> newest =
-                sightings.stream()
+                observations.stream()
                         .filter(AgedObservation::fresh)
-                        .filter(sighting -> !sighting.answered())
+                        .filter(observation -> !observation.answered())
                         .min(Comparator.comparing(AgedObservation::age));
-        return newest.map(sighting -> words(sighting.seen().outcome(), sighting.seen().detail()))
+        return newest.map(observation -> words(observation.seen().outcome(), observation.seen().detail()))
                 .orElse("has not been probed recently");
     }
 

@@ -36,11 +36,11 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
         COORDINATOR_MISSING(AlertKind.COORDINATOR_MISSING, Duration.ofSeconds(45));
 
         private final AlertKind alert;
-        private final Duration patience;
+        private final Duration timeout;
 
-        Kind(AlertKind alert, Duration patience) {
+        Kind(AlertKind alert, Duration timeout) {
             this.alert = alert;
-            this.patience = patience;
+            this.timeout = timeout;
         }
 
         public AlertKind alert() {
@@ -52,7 +52,7 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
          * normal during restarts and role changes.
          */
         public Duration firingDelay() {
-            return patience;
+            return timeout;
         }
 
         /**
@@ -60,7 +60,7 @@ public record Finding(Kind kind, String subject, boolean critical, String text) 
          * condition raises only one alert.
          */
         public Duration resolveDelay() {
-            return patience.dividedBy(2);
+            return timeout.dividedBy(2);
         }
     }
 

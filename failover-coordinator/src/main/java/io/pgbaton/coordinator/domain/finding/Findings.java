@@ -23,7 +23,7 @@ public final class Findings {
      * Returns the findings for the whole cluster.
      *
      * @param following the standbys that stream from the primary
-     * @param toldElsewhere the nodes that need no alert from this check, usually because another
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
      *     alert covers them
      */
     public static List<Finding> of(
@@ -31,17 +31,17 @@ public final class Findings {
             Topology topology,
             Judgement judgement,
             Evidence evidence,
-            ComponentStatus parts,
+            ComponentStatus components,
             Set<String> following,
-            Set<String> toldElsewhere) {
+            Set<String> reportedElsewhere) {
         List<Finding> found = new ArrayList<>();
         WaitingWrites.of(spec, topology, judgement, evidence).ifPresent(found::add);
         found.addAll(
-                MissingStandbys.of(spec, topology.primary(), evidence, following, toldElsewhere));
+                MissingStandbys.of(spec, topology.primary(), evidence, following, reportedElsewhere));
         found.addAll(SlowNodes.of(spec, evidence));
-        found.addAll(ofParts(spec, topology, evidence, parts));
+        found.addAll(ofParts(spec, topology, evidence, components));
         if (acceptsNewConnections(judgement.verdict())) {
-            found.addAll(shutPools(parts));
+            found.addAll(shutPools(components));
         }
         return found;
     }
@@ -51,10 +51,10 @@ public final class Findings {
      * as it becomes active.
      */
     public static List<Finding> ofParts(
-            ClusterSpec spec, Topology topology, Evidence evidence, ComponentStatus parts) {
+            ClusterSpec spec, Topology topology, Evidence evidence, ComponentStatus components) {
         List<Finding> found =
-                new ArrayList<>(BlindSpots.of(spec, topology.primary(), evidence, parts));
-        found.addAll(missingParts(spec.name(), parts));
+                new ArrayList<>(BlindSpots.of(spec, topology.primary(), evidence, components));
+        found.addAll(missingParts(spec.name(), components));
         return found;
     }
 
@@ -66,9 +66,9 @@ public final class Findings {
         return verdict.servesClients() && !(verdict instanceof Verdict.NoLogins);
     }
 
-    private static List<Finding> shutPools(ComponentStatus parts) {
+    private static List<Finding> shutPools(ComponentStatus components) {
         List<Finding> found = new ArrayList<>();
-        parts.poolsShut()
+        components.poolsShut()
                 .forEach(
                         (pool, logins) ->
                                 found.add(
@@ -86,9 +86,9 @@ public final class Findings {
         return found;
     }
 
-    private static List<Finding> missingParts(String cluster, ComponentStatus parts) {
+    private static List<Finding> missingParts(String cluster, ComponentStatus components) {
         List<Finding> found = new ArrayList<>();
-        parts.poolsDown()
+        components.poolsDown()
                 .forEach(
                         (pool, why) ->
                                 found.add(
@@ -97,13 +97,13 @@ public final class Findings {
                                                 pool,
                                                 "pool %s %s: %s"
                                                         .formatted(pool, why, poolRemedy(why)))));
-        parts.poolsPaused()
+        components.poolsPaused()
                 .forEach(
                         (pool, databases) ->
                                 found.add(
                                         Finding.critical(
                                                 Kind.POOL_PAUSED, pool, paused(pool, databases))));
-        for (String pool : parts.poolsWithoutConfigurator()) {
+        for (String pool : components.poolsWithoutConfigurator()) {
             found.add(
                     Finding.critical(
                             Kind.CONFIGURATOR_MISSING,
@@ -112,17 +112,17 @@ public final class Findings {
                                             .formatted(pool)
                                     + " failover; start one"));
         }
-        if (parts.gatewayMissing()) {
+        if (components.gatewayMissing()) {
             found.add(
                     Finding.warning(
                             Kind.GATEWAY_MISSING,
                             cluster,
                             "no gateway is running, so no alert notifications are sent; start one"));
         }
-        if (parts.kafkaTrouble() != null) {
-            found.add(Finding.warning(Kind.KAFKA_AWAY, cluster, parts.kafkaTrouble()));
+        if (components.kafkaTrouble() != null) {
+            found.add(Finding.warning(Kind.KAFKA_AWAY, cluster, components.kafkaTrouble()));
         }
-        if (parts.coordinators() == 1) {
+        if (components.coordinators() == 1) {
             found.add(
                     Finding.warning(
                             Kind.COORDINATOR_MISSING,
@@ -130,7 +130,7 @@ public final class Findings {
                             "only one failover-coordinator is running; if it stops, there is no failover when the primary"
                                     + " dies. Start another one"));
         }
-        found.addAll(storeMembers(parts));
+        found.addAll(storeMembers(components));
         return found;
     }
 
@@ -154,11 +154,11 @@ public final class Findings {
                 : "its clients cannot connect; start it";
     }
 
-    private static List<Finding> storeMembers(ComponentStatus parts) {
+    private static List<Finding> storeMembers(ComponentStatus components) {
         List<Finding> found = new ArrayList<>();
-        int members = parts.etcdVoters();
-        int left = members - parts.storeMissing().size();
-        for (String member : parts.storeMissing()) {
+        int members = components.etcdVoters();
+        int left = members - components.storeMissing().size();
+        for (String member : components.storeMissing()) {
             boolean last = left - 1 < members / 2 + 1;
             found.add(
                     new Finding(
@@ -172,7 +172,7 @@ public final class Findings {
                                                     ? ", and losing one more member would cost the quorum and prevent failovers"
                                                     : "")));
         }
-        for (String member : parts.storeFilling()) {
+        for (String member : components.storeFilling()) {
             found.add(
                     Finding.warning(
                             Kind.ETCD_FULL,
@@ -180,7 +180,7 @@ public final class Findings {
                             "etcd member %s has used most of its space quota, and will reject writes once it is full; run etcdctl compact and etcdctl defrag, or raise --quota-backend-bytes"
                                     .formatted(member)));
         }
-        for (String member : parts.storeLearners()) {
+        for (String member : components.storeLearners()) {
             found.add(
                     Finding.warning(
                             Kind.ETCD_LEARNER,

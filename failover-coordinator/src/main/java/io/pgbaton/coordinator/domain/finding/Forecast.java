@@ -32,7 +32,7 @@ public record Forecast(
         ClusterSpec spec,
         Topology topology,
         Evidence evidence,
-        ComponentStatus parts,
+        ComponentStatus components,
         Set<String> following) {
 
     private static final String NOT_REPLACED = "automatic failover is no longer possible";
@@ -102,7 +102,7 @@ public record Forecast(
         boolean replaced = !losses.getFirst().noSuccessor();
         losses.addAll(
                 mergeByEffect(
-                        new RegionForecast(spec, topology, parts, following, telling())
+                        new RegionForecast(spec, topology, components, following, telling())
                                 .losses(replaced)));
         losses.addAll(mergeByEffect(others()));
         return new FailureForecast(topology.epoch(), losses);
@@ -112,8 +112,8 @@ public record Forecast(
      * Returns a finding if no standby would replace the primary although automatic failover is
      * intended. Used only if no other finding explains the cause.
      */
-    public static Optional<Finding> noSuccessorFinding(FailureForecast outlook) {
-        return outlook.losses().stream()
+    public static Optional<Finding> noSuccessorFinding(FailureForecast forecast) {
+        return forecast.losses().stream()
                 .findFirst()
                 .filter(loss -> loss.harm() && loss.noSuccessor())
                 .map(
@@ -197,18 +197,18 @@ public record Forecast(
     private List<FailureForecast.Loss> others() {
         List<FailureForecast.Loss> losses = new ArrayList<>();
         following.forEach(standby -> losses.add(standby(standby)));
-        Set<String> telling = telling();
-        boolean last = telling.size() == spec.failover().majority();
-        telling.forEach(
+        Set<String> reporting = telling();
+        boolean last = reporting.size() == spec.failover().majority();
+        reporting.forEach(
                 vantage -> losses.add(loss("the health-monitor of vantage " + vantage, last)));
-        int members = parts.etcdVoters();
-        int left = members - parts.storeMissing().size();
+        int members = components.etcdVoters();
+        int left = members - components.storeMissing().size();
         if (members > 0) {
             losses.add(
                     loss(members == 1 ? "etcd" : "one more etcd member", left == members / 2 + 1));
         }
-        if (parts.coordinators() > 0) {
-            losses.add(loss("a failover-coordinator", parts.coordinators() == 1));
+        if (components.coordinators() > 0) {
+            losses.add(loss("a failover-coordinator", components.coordinators() == 1));
         }
         return losses;
     }
@@ -237,15 +237,15 @@ public record Forecast(
     }
 
     private Set<String> telling() {
-        Set<String> telling = new TreeSet<>();
+        Set<String> reporting = new TreeSet<>();
         evidence.of(topology.primary())
                 .forEach(
-                        (vantage, sighting) -> {
-                            if (sighting.fresh() && spec.failover().vantages().contains(vantage)) {
-                                telling.add(vantage);
+                        (vantage, observation) -> {
+                            if (observation.fresh() && spec.failover().vantages().contains(vantage)) {
+                                reporting.add(vantage);
                             }
                         });
-        return telling;
+        return reporting;
     }
 
     /** Merges the failures that have the same effect into one entry. */

@@ -21,7 +21,7 @@ final class MissingStandbys {
      * The replay lag above which a standby is reported, as the age of its data or the time that it
      * needs.
      */
-    private static final Duration LATE = Duration.ofSeconds(10);
+    private static final Duration LAG_THRESHOLD = Duration.ofSeconds(10);
 
     private MissingStandbys() {}
 
@@ -30,11 +30,11 @@ final class MissingStandbys {
             String primary,
             Evidence evidence,
             Set<String> following,
-            Set<String> toldElsewhere) {
+            Set<String> reportedElsewhere) {
         List<Finding> found = new ArrayList<>();
         boolean written = heartbeatsCommit(evidence, primary);
         for (ClusterSpec.Node node : spec.nodes()) {
-            if (node.name().equals(primary) || toldElsewhere.contains(node.name())) {
+            if (node.name().equals(primary) || reportedElsewhere.contains(node.name())) {
                 continue;
             }
             if (evidence.hasTooLowLimit(node.name())) {
@@ -124,7 +124,7 @@ final class MissingStandbys {
     private static boolean heartbeatsCommit(Evidence evidence, String primary) {
         return evidence.of(primary).values().stream()
                 .filter(AgedObservation::fresh)
-                .map(sighting -> sighting.seen().heartbeat())
+                .map(observation -> observation.seen().heartbeat())
                 .anyMatch(
                         heartbeat ->
                                 heartbeat != null
@@ -158,14 +158,14 @@ final class MissingStandbys {
         boolean old =
                 written
                         && lag != null
-                        && lag > LATE.toSeconds()
+                        && lag > LAG_THRESHOLD.toSeconds()
                         && !Boolean.TRUE.equals(state.delayed());
-        if (!old && (backlog == null || !backlog.advancesForLongerThan(LATE))) {
+        if (!old && (backlog == null || !backlog.advancesForLongerThan(LAG_THRESHOLD))) {
             return Optional.empty();
         }
         String cause =
                 backlog == null
-                        ? " has a replication lag of more than " + LATE.toSeconds() + " s"
+                        ? " has a replication lag of more than " + LAG_THRESHOLD.toSeconds() + " s"
                         : " lags in replay, and a failover that needs it would wait until it has replayed "
                                 + backlog.describe();
         return Optional.of(

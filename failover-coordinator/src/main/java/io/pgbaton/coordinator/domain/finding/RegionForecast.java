@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record RegionForecast(
         ClusterSpec spec,
         Topology topology,
-        ComponentStatus parts,
+        ComponentStatus components,
         Set<String> following,
         Set<String> vantages) {
 
@@ -54,7 +54,7 @@ record RegionForecast(
         }
         Loss best = survivors(region, true).effect(part, spec.durability().whenShort());
         Loss worst = survivors(region, false).effect(part, spec.durability().whenShort());
-        if (parts.etcdVoters() == 0 || parts.coordinators() == 0) {
+        if (components.etcdVoters() == 0 || components.coordinators() == 0) {
             return new Loss(
                     part,
                     true,
@@ -94,7 +94,7 @@ record RegionForecast(
                         (int) monitors().filter(survives).count(),
                         spec.failover().vantages().size()),
                 new Survivors.Count(
-                        (int) etcdMembers().filter(survives).count(), parts.etcdVoters()),
+                        (int) etcdMembers().filter(survives).count(), components.etcdVoters()),
                 (int) coordinators().filter(survives).count());
     }
 
@@ -110,15 +110,15 @@ record RegionForecast(
 
     private Stream<Located> monitors() {
         return vantages.stream()
-                .map(vantage -> locate(parts.monitors().getOrDefault(vantage, vantage), vantage));
+                .map(vantage -> locate(components.monitors().getOrDefault(vantage, vantage), vantage));
     }
 
     private Stream<Located> etcdMembers() {
-        return parts.addresses().etcdVoters().stream().map(address -> locate(address, ""));
+        return components.addresses().etcdVoters().stream().map(address -> locate(address, ""));
     }
 
     private Stream<Located> coordinators() {
-        return parts.addresses().coordinators().stream()
+        return components.addresses().coordinators().stream()
                 .map(instance -> locate(instance.address(), instance.name()));
     }
 

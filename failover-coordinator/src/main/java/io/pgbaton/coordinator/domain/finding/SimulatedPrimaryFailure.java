@@ -17,7 +17,7 @@ import java.util.Map;
 final class SimulatedPrimaryFailure {
 
     /** A duration longer than any timeout that the cluster file can set. */
-    private static final Duration LONG = Duration.ofDays(1);
+    private static final Duration BEYOND_ALL_TIMEOUTS = Duration.ofDays(1);
 
     private SimulatedPrimaryFailure() {}
 
@@ -28,15 +28,15 @@ final class SimulatedPrimaryFailure {
                         (node, seen) -> {
                             Map<String, AgedObservation> of = new HashMap<>();
                             seen.forEach(
-                                    (vantage, sighting) ->
+                                    (vantage, observation) ->
                                             of.put(
                                                     vantage,
                                                     new AgedObservation(
                                                             node.equals(primary)
-                                                                    ? refused(sighting.seen())
-                                                                    : cutOff(sighting.seen()),
-                                                            sighting.age(),
-                                                            sighting.validity())));
+                                                                    ? refused(observation.seen())
+                                                                    : cutOff(observation.seen()),
+                                                            observation.age(),
+                                                            observation.validity())));
                             then.put(node, of);
                         });
         return new Evidence(then);
@@ -49,10 +49,10 @@ final class SimulatedPrimaryFailure {
                 seen.node(),
                 seen.at(),
                 ProbeOutcome.REFUSED,
-                seen.at().minus(LONG),
-                LONG.toMillis(),
+                seen.at().minus(BEYOND_ALL_TIMEOUTS),
+                BEYOND_ALL_TIMEOUTS.toMillis(),
                 Integer.MAX_VALUE,
-                LONG.toMillis(),
+                BEYOND_ALL_TIMEOUTS.toMillis(),
                 seen.latencyMillis(),
                 null,
                 null);
@@ -97,6 +97,6 @@ final class SimulatedPrimaryFailure {
                         state.limitTooLow(),
                         state.logicalDecoding()),
                 seen.heartbeat(),
-                LONG.toMillis());
+                BEYOND_ALL_TIMEOUTS.toMillis());
     }
 }

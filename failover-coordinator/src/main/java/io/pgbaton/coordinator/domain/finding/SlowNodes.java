@@ -22,7 +22,7 @@ final class SlowNodes {
                                         Kind.NODE_SLOW,
                                         node,
                                         "%s is slow: it takes more than %d ms to answer a health-monitor; check its CPU and disk load, and the network"
-                                                .formatted(node, AgedObservation.SLOW.toMillis())))
+                                                .formatted(node, AgedObservation.SLOW_LATENCY.toMillis())))
                 .toList();
     }
 
@@ -31,13 +31,13 @@ final class SlowNodes {
      * be fresh, because the vantage waits up to {@code silence} for the next answer.
      */
     static boolean isSlow(ClusterSpec spec, Evidence evidence, String node) {
-        Duration recent = spec.failover().silence().plus(AgedObservation.FRESH);
+        Duration recent = spec.failover().silence().plus(AgedObservation.MAX_AGE);
         return spec.failover().vantages().stream()
                 .map(evidence.of(node)::get)
                 .anyMatch(
-                        sighting ->
-                                sighting != null
-                                        && sighting.answeredAfter(AgedObservation.SLOW)
-                                        && sighting.age().compareTo(recent) <= 0);
+                        observation ->
+                                observation != null
+                                        && observation.answeredAfter(AgedObservation.SLOW_LATENCY)
+                                        && observation.age().compareTo(recent) <= 0);
     }
 }

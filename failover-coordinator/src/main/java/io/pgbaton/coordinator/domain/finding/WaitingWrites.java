@@ -38,14 +38,14 @@ final class WaitingWrites {
         List<AgedObservation> fresh =
                 spec.failover().vantages().stream()
                         .map(evidence.of(topology.primary())::get)
-                        .filter(sighting -> sighting != null && sighting.fresh())
+                        .filter(observation -> observation != null && observation.fresh())
                         .toList();
         Map<HeartbeatOutcome, NodeObserved.Heartbeat> ended = new EnumMap<>(HeartbeatOutcome.class);
         List<AgedObservation> without = new ArrayList<>();
-        for (AgedObservation sighting : fresh) {
-            NodeObserved.Heartbeat heartbeat = sighting.seen().heartbeat();
-            if (!sighting.answered()) {
-                without.add(sighting);
+        for (AgedObservation observation : fresh) {
+            NodeObserved.Heartbeat heartbeat = observation.seen().heartbeat();
+            if (!observation.answered()) {
+                without.add(observation);
             } else if (heartbeat != null && heartbeat.epoch() == topology.epoch().number()) {
                 ended.put(heartbeat.outcome(), heartbeat);
             }

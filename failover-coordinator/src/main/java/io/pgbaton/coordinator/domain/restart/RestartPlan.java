@@ -115,7 +115,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
                 .map(Lsn::parse)
                 .filter(
                         replayed ->
-                                end.filter(written -> written.bytes() - replayed.bytes() > Lag.MOST)
+                                end.filter(written -> written.bytes() - replayed.bytes() > Lag.MAX_BYTES)
                                         .isPresent());
     }
 
@@ -142,7 +142,7 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
             return Optional.of(node + " is not a voter yet");
         }
         Optional<Long> behind = evidence.lag(topology.primary(), node);
-        if (behind.isEmpty() || behind.get() > Lag.MOST) {
+        if (behind.isEmpty() || behind.get() > Lag.MAX_BYTES) {
             return Optional.of(node + " is behind " + topology.primary());
         }
         return Optional.empty();

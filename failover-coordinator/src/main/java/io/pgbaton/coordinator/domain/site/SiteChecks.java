@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
  * @param pools the monitors' recent observations of this site's pools, by name
  */
 public record SiteChecks(
-        SiteSnapshot sight,
+        SiteSnapshot snapshot,
         Topology topology,
         @Nullable Hold hold,
         Map<String, PoolReachability> pools) {
     /**
      * The replication lag that is accepted whatever its size in bytes. The two positions are read
-     * at different moments, between which a busy primary writes more than {@link Lag#MOST}.
+     * at different moments, between which a busy primary writes more than {@link Lag#MAX_BYTES}.
      */
     private static final Duration SHORT_LAG = Duration.ofSeconds(1);
 
@@ -51,7 +51,7 @@ public record SiteChecks(
     private static final Duration CHECK_VALID = Duration.ofMinutes(5);
 
     /** The checks that only an operator can make pass. */
-    private static final Set<String> LASTING = Set.of("hold", "files", "restart");
+    private static final Set<String> PERMANENT_CHECKS = Set.of("hold", "files", "restart");
 
     public SiteChecks {
         pools = Map.copyOf(pools);
@@ -78,7 +78,7 @@ public record SiteChecks(
         if (topology.pending() != null) {
             checks.add(new Check("rule", false, "is being changed; try again"));
         }
-        if (!request.nodes().equals(declaredNodes(sight.spec()))) {
+        if (!request.nodes().equals(declaredNodes(snapshot.spec()))) {
             checks.add(
                     new Check(
                             "files",
@@ -94,9 +94,9 @@ public record SiteChecks(
                                         topology.primary()
                                                 + " will be stopped by restart.command, and become a standby")));
         List<String> unheard =
-                sight.spec().remoteNodes().stream()
+                snapshot.spec().remoteNodes().stream()
                         .map(ClusterSpec.Node::name)
-                        .filter(node -> sight.of(node).isEmpty())
+                        .filter(node -> snapshot.of(node).isEmpty())
                         .toList();
         if (!unheard.isEmpty()) {
             checks.add(
@@ -104,9 +104,9 @@ public record SiteChecks(
                             "rollback",
                             false,
                             "site %s gets no response from %s, so it could not stay active if the switchover failed"
-                                    .formatted(sight.sites().here(), String.join(", ", unheard))));
+                                    .formatted(snapshot.sites().here(), String.join(", ", unheard))));
         }
-        sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
+        snapshot.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
     }
 
@@ -119,17 +119,17 @@ public record SiteChecks(
         List<Check> checks = new ArrayList<>();
         checks.add(checkHold());
         Optional<SiteNodeState> primary =
-                sight.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
+                snapshot.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
         if (primary.isEmpty()) {
             checks.add(
                     new Check(
                             "link",
                             false,
                             "%s is unreachable or does not accept writes; if site %s is lost, run pgbaton site take --force --reason TEXT"
-                                    .formatted(topology.primary(), sight.sites().other())));
+                                    .formatted(topology.primary(), snapshot.sites().other())));
             return checks;
         }
-        for (ClusterSpec.Node node : sight.spec().nodes()) {
+        for (ClusterSpec.Node node : snapshot.spec().nodes()) {
             Optional<String> against =
                     objection(node, primary.get())
                             .or(() -> lag(node, primary.get()))
@@ -161,7 +161,7 @@ public record SiteChecks(
                                                 SwitchoverReport.UNKNOWN,
                                                 true,
                                                 node + ": " + what)));
-        sight.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
+        snapshot.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
     }
 
@@ -177,13 +177,13 @@ public record SiteChecks(
         List<String> problems = new ArrayList<>();
         Stream.concat(
                         Stream.of(checkHold(), candidates()),
-                        sight.spec().pools().stream()
+                        snapshot.spec().pools().stream()
                                 .map(pool -> PoolReachability.check(pool, pools)))
                 .filter(check -> !check.passed())
                 .forEach(check -> problems.add(check.name() + ": " + check.detail()));
         Optional<SiteNodeState> primary =
-                sight.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
-        for (ClusterSpec.Node node : sight.spec().nodes()) {
+                snapshot.of(topology.primary()).filter(SiteNodeState::acceptsWrites);
+        for (ClusterSpec.Node node : snapshot.spec().nodes()) {
             primary.flatMap(source -> objection(node, source))
                     .ifPresent(why -> problems.add(node.name() + " " + why));
         }
@@ -222,38 +222,38 @@ public record SiteChecks(
     public static boolean mayPassSoon(List<Check> checks) {
         List<String> failed =
                 checks.stream().filter(check -> !check.passed()).map(Check::name).toList();
-        return !failed.isEmpty() && failed.stream().noneMatch(LASTING::contains);
+        return !failed.isEmpty() && failed.stream().noneMatch(PERMANENT_CHECKS::contains);
     }
 
     private Optional<String> objection(ClusterSpec.Node node, SiteNodeState primary) {
-        SiteNodeState look = sight.of(node.name()).orElse(null);
-        if (look == null) {
+        SiteNodeState state = snapshot.of(node.name()).orElse(null);
+        if (state == null) {
             return Optional.of(
                     "does not respond; start it, or remove it from the cluster file at both sites");
         }
-        if (!look.follows(topology.epoch(), node.name())) {
+        if (!state.follows(topology.epoch(), node.name())) {
             return Optional.of("does not stream from " + topology.primary());
         }
         if (!node.promotable()) {
             return Optional.empty();
         }
-        if (look.delayed()) {
+        if (state.delayed()) {
             return Optional.of("applies WAL with a delay, or its replay is paused");
         }
-        if (!look.collations().equals(primary.collations())) {
+        if (!state.collations().equals(primary.collations())) {
             return Optional.of(
                     "has different collation library versions (%s) than %s (%s), which can corrupt indexes"
                             .formatted(
-                                    look.collations(), topology.primary(), primary.collations()));
+                                    state.collations(), topology.primary(), primary.collations()));
         }
         return Optional.empty();
     }
 
     private Optional<String> lag(ClusterSpec.Node node, SiteNodeState primary) {
-        return sight.of(node.name())
+        return snapshot.of(node.name())
                 .filter(standby -> node.promotable() && !hasRecentHeartbeat(standby, primary))
                 .map(standby -> primary.replayed().bytes() - standby.replayed().bytes())
-                .filter(behind -> behind > Lag.MOST)
+                .filter(behind -> behind > Lag.MAX_BYTES)
                 .map(
                         behind ->
                                 "is "
@@ -269,7 +269,7 @@ public record SiteChecks(
 
     /** Runs the checks for a forced takeover, which does not wait for the other site. */
     public List<Check> forForcedTakeover(SiteActivationRequest.Force force) {
-        boolean servedLast = !sight.spec().isRemote(topology.primary());
+        boolean servedLast = !snapshot.spec().isRemote(topology.primary());
         return List.of(
                 checkHold(),
                 otherSite(force),
@@ -279,7 +279,7 @@ public record SiteChecks(
                         true,
                         servedLast
                                 ? "any commits that site %s has acknowledged, if it was active in the meantime; they are saved at that site"
-                                        .formatted(sight.sites().other())
+                                        .formatted(snapshot.sites().other())
                                 : describeDataLoss()));
     }
 
@@ -288,24 +288,24 @@ public record SiteChecks(
      * here.
      */
     private String describeDataLoss() {
-        return sight.candidates().keySet().stream()
-                .flatMap(node -> sight.completeUntil(node, topology).stream())
+        return snapshot.candidates().keySet().stream()
+                .flatMap(node -> snapshot.completeUntil(node, topology).stream())
                 .max(Comparator.naturalOrder())
                 .map(
                         until ->
                                 "the commits that site %s acknowledged after %s; the amount can be determined only on its nodes"
                                         .formatted(
-                                                sight.sites().other(),
+                                                snapshot.sites().other(),
                                                 until.truncatedTo(ChronoUnit.SECONDS)))
                 .orElse(
                         "unknown, and possibly a lot of data: no node at this site has a heartbeat from site "
-                                + sight.sites().other());
+                                + snapshot.sites().other());
     }
 
     private Check otherSite(SiteActivationRequest.Force force) {
-        String name = "site " + sight.sites().other();
+        String name = "site " + snapshot.sites().other();
         List<String> writing =
-                sight.remoteNodes().entrySet().stream()
+                snapshot.remoteNodes().entrySet().stream()
                         .filter(node -> node.getValue().acceptsWrites())
                         .map(Map.Entry::getKey)
                         .toList();
@@ -317,12 +317,12 @@ public record SiteChecks(
                             + " is running and accepts writes; omit --force, or stop it first");
         }
         String silent =
-                sight.spec().remoteNodes().stream()
+                snapshot.spec().remoteNodes().stream()
                         .map(ClusterSpec.Node::name)
                         .filter(
                                 node ->
-                                        sight.of(node).isEmpty()
-                                                && !sight.refusing().contains(node))
+                                        snapshot.of(node).isEmpty()
+                                                && !snapshot.refusing().contains(node))
                         .collect(Collectors.joining(", "));
         if (silent.isEmpty()) {
             return new Check(
@@ -343,15 +343,15 @@ public record SiteChecks(
     private Check ownNodes() {
         return new Check(
                 "nodes",
-                !sight.localNodes().isEmpty(),
-                sight.localNodes().isEmpty()
+                !snapshot.localNodes().isEmpty(),
+                snapshot.localNodes().isEmpty()
                         ? "no node of this site responds; start them"
                         : "this site continues with the data that it has");
     }
 
     private Check candidates() {
-        Set<String> there = sight.candidates().keySet();
-        int needed = sight.spec().durability().whenShort() == ClusterSpec.WhenShort.DEGRADE ? 1 : 2;
+        Set<String> there = snapshot.candidates().keySet();
+        int needed = snapshot.spec().durability().whenShort() == ClusterSpec.WhenShort.DEGRADE ? 1 : 2;
         if (there.size() < needed) {
             return new Check(
                     "standbys",
@@ -362,7 +362,7 @@ public record SiteChecks(
                                     .formatted(String.join(", ", there)));
         }
         String missing =
-                sight.spec().nodes().stream()
+                snapshot.spec().nodes().stream()
                         .map(ClusterSpec.Node::name)
                         .filter(node -> !there.contains(node))
                         .collect(Collectors.joining(", "));
@@ -387,7 +387,7 @@ public record SiteChecks(
                 "hold",
                 !persons,
                 "at site "
-                        + sight.sites().here()
+                        + snapshot.sites().here()
                         + ": "
                         + (hold != null && persons
                                 ? hold.describe() + "; run pgbaton release at that site"

@@ -29,27 +29,27 @@ public final class SiteReports {
      *     it had then
      */
     public static SiteReport of(
-            SiteSnapshot sight,
+            SiteSnapshot snapshot,
             SiteReport.Role role,
             Topology topology,
             List<String> lost,
             @Nullable TakeoverReadiness takeover,
             @Nullable SiteReport before,
             Instant now) {
-        Sites sites = sight.sites();
+        Sites sites = snapshot.sites();
         List<SiteReport.NodeLine> lines = new ArrayList<>();
         List<Instant> complete = new ArrayList<>();
-        for (ClusterSpec.Node node : sight.spec().allNodes()) {
+        for (ClusterSpec.Node node : snapshot.spec().allNodes()) {
             String name = node.name();
-            Optional<Instant> until = sight.completeUntil(name, topology);
-            boolean far = sight.spec().isRemote(name);
+            Optional<Instant> until = snapshot.completeUntil(name, topology);
+            boolean far = snapshot.spec().isRemote(name);
             lines.add(
                     new SiteReport.NodeLine(
                             name,
                             far ? sites.other() : sites.here(),
-                            state(sight, name, topology),
+                            state(snapshot, name, topology),
                             until.orElse(null)));
-            if (node.promotable() && far != sight.spec().isRemote(topology.primary())) {
+            if (node.promotable() && far != snapshot.spec().isRemote(topology.primary())) {
                 until.ifPresent(complete::add);
             }
         }
@@ -60,22 +60,22 @@ public final class SiteReports {
                 sites.here(),
                 sites.other(),
                 role,
-                !sight.remoteNodes().isEmpty(),
+                !snapshot.remoteNodes().isEmpty(),
                 complete.isEmpty() ? known : Collections.max(complete),
                 lines,
                 lost,
                 takeover);
     }
 
-    private static State state(SiteSnapshot sight, String node, Topology topology) {
-        SiteNodeState look = sight.of(node).orElse(null);
-        if (look == null) {
-            return sight.refusing().contains(node) ? State.DOWN : State.SILENT;
+    private static State state(SiteSnapshot snapshot, String node, Topology topology) {
+        SiteNodeState state = snapshot.of(node).orElse(null);
+        if (state == null) {
+            return snapshot.refusing().contains(node) ? State.DOWN : State.SILENT;
         }
-        if (look.standby()) {
-            return look.follows(topology.epoch(), node) ? State.REPLICATING : State.NOT_REPLICATING;
+        if (state.standby()) {
+            return state.follows(topology.epoch(), node) ? State.REPLICATING : State.NOT_REPLICATING;
         }
-        return look.acceptsWrites() ? State.WRITABLE : State.NOT_WRITABLE;
+        return state.acceptsWrites() ? State.WRITABLE : State.NOT_WRITABLE;
     }
 
     /**

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     two-site cluster
  */
 public record SiteRole(
-        SiteSnapshot sight,
+        SiteSnapshot snapshot,
         @Nullable Topology topology,
         @Nullable Journal open,
         Epoch onRecord,
@@ -52,12 +52,12 @@ public record SiteRole(
 
     /** Returns the newest epoch that the other site is known to have begun. */
     public Epoch otherSiteEpoch() {
-        Sites sites = sight.sites();
+        Sites sites = snapshot.sites();
         return Collections.max(
                 List.of(
-                        sight.newest(epoch -> !sites.owns(epoch)),
+                        snapshot.newest(epoch -> !sites.owns(epoch)),
                         record == null ? Epoch.NONE : record.replacedIn(),
-                        topology != null && sight.spec().isRemote(topology.primary())
+                        topology != null && snapshot.spec().isRemote(topology.primary())
                                 ? topology.epoch()
                                 : Epoch.NONE));
     }
@@ -66,9 +66,9 @@ public record SiteRole(
     public Epoch ownEpoch() {
         return Collections.max(
                 List.of(
-                        sight.newest(sight.sites()::owns),
+                        snapshot.newest(snapshot.sites()::owns),
                         open != null && !open.awaitingBaton() ? open.epoch() : Epoch.NONE,
-                        topology != null && !sight.spec().isRemote(topology.primary())
+                        topology != null && !snapshot.spec().isRemote(topology.primary())
                                 ? topology.epoch()
                                 : Epoch.NONE));
     }
@@ -76,7 +76,7 @@ public record SiteRole(
     /** Returns whether this site's etcd records the site as active, or as becoming active. */
     private boolean isRecordedAsActive() {
         return (open != null && !open.awaitingBaton())
-                || (topology != null && !sight.spec().isRemote(topology.primary()));
+                || (topology != null && !snapshot.spec().isRemote(topology.primary()));
     }
 
     /**
@@ -85,15 +85,15 @@ public record SiteRole(
      */
     private boolean confirmed() {
         if (record == null
-                || sight.localNodes().entrySet().stream()
+                || snapshot.localNodes().entrySet().stream()
                         .anyMatch(
                                 node ->
                                         record.isWitness(
                                                 node.getKey(), node.getValue().started()))) {
             return true;
         }
-        return sight.unasked().isEmpty()
-                && (!sight.remoteNodes().isEmpty()
-                        || sight.sites().afterOutage() == Sites.AfterOutage.SERVE);
+        return snapshot.unasked().isEmpty()
+                && (!snapshot.remoteNodes().isEmpty()
+                        || snapshot.sites().afterOutage() == Sites.AfterOutage.SERVE);
     }
 }

@@ -60,7 +60,7 @@ public record SiteSnapshot(
 
     private SortedMap<String, SiteNodeState> among(List<ClusterSpec.Node> nodes) {
         SortedMap<String, SiteNodeState> found = new TreeMap<>();
-        nodes.forEach(node -> of(node.name()).ifPresent(look -> found.put(node.name(), look)));
+        nodes.forEach(node -> of(node.name()).ifPresent(state -> found.put(node.name(), state)));
         return found;
     }
 
@@ -123,14 +123,14 @@ public record SiteSnapshot(
      */
     public SortedMap<String, Rejoin.How> stillDiverged(SiteNote.Serving note) {
         Set<String> following = nodesSharingHistory(note.topology());
-        SortedMap<String, Rejoin.How> astray = new TreeMap<>(note.astray());
-        astray.keySet().removeIf(node -> following.contains(node) || spec.node(node).isEmpty());
-        astray.entrySet()
+        SortedMap<String, Rejoin.How> diverged = new TreeMap<>(note.astray());
+        diverged.keySet().removeIf(node -> following.contains(node) || spec.node(node).isEmpty());
+        diverged.entrySet()
                 .removeIf(
                         node ->
                                 node.getValue() == Rejoin.How.REWOUND
                                         && hasReplayed(node.getKey(), note.topology()));
-        return astray;
+        return diverged;
     }
 
     /** A node that has replayed an epoch's marker has not diverged from that epoch's primary. */
@@ -148,9 +148,9 @@ public record SiteSnapshot(
      */
     public Optional<Instant> completeUntil(String node, Topology topology) {
         return of(node).filter(
-                        look ->
-                                look.standby()
-                                        && spec.isRemote(look.marker().node())
+                        state ->
+                                state.standby()
+                                        && spec.isRemote(state.marker().node())
                                                 == spec.isRemote(topology.primary()))
                 .map(SiteNodeState::heartbeat);
     }
@@ -161,7 +161,7 @@ public record SiteSnapshot(
      */
     public SiteRecord withStartTimes(SiteRecord record) {
         Map<String, String> starts = new TreeMap<>(record.witnesses());
-        localNodes().forEach((node, look) -> starts.put(node, look.started()));
+        localNodes().forEach((node, state) -> starts.put(node, state.started()));
         return record.witnessedBy(starts);
     }
 }

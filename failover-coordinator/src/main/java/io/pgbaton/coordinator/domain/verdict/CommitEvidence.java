@@ -53,13 +53,13 @@ record CommitEvidence(
         List<Duration> hanging = new ArrayList<>();
         List<Duration> timeouts = new ArrayList<>();
         List<String> lines = new ArrayList<>();
-        Map<String, AgedObservation> sightings = evidence.of(topology.primary());
+        Map<String, AgedObservation> observations = evidence.of(topology.primary());
         for (String vantage : spec.failover().vantages()) {
-            AgedObservation sighting = sightings.get(vantage);
-            if (sighting == null || !sighting.fresh() || !sighting.answered()) {
+            AgedObservation observation = observations.get(vantage);
+            if (observation == null || !observation.fresh() || !observation.answered()) {
                 continue;
             }
-            NodeObserved.Heartbeat heartbeat = sighting.seen().heartbeat();
+            NodeObserved.Heartbeat heartbeat = observation.seen().heartbeat();
             if (heartbeat == null || heartbeat.epoch() != topology.epoch().number()) {
                 continue;
             }
@@ -67,9 +67,9 @@ record CommitEvidence(
                 case DISK_FULL -> diskFull.add(vantage);
                 case READ_ONLY -> readOnly.add(vantage);
                 case UNANSWERED -> {
-                    hanging.add(hangingFor(sighting, heartbeat));
+                    hanging.add(hangingFor(observation, heartbeat));
                     Long since = heartbeat.sinceTimeoutMillis();
-                    timeouts.add(since == null ? Duration.ZERO : sighting.age().plusMillis(since));
+                    timeouts.add(since == null ? Duration.ZERO : observation.age().plusMillis(since));
                 }
                 case COMMITTED, FAILED -> {}
             }
@@ -100,11 +100,11 @@ record CommitEvidence(
      * Returns how long a vantage's heartbeats have been unanswered although its probes were
      * answered promptly. Otherwise an outage or a slow network explains them.
      */
-    private static Duration hangingFor(AgedObservation sighting, NodeObserved.Heartbeat heartbeat) {
-        return sighting.answeredAfter(AgedObservation.SLOW)
+    private static Duration hangingFor(AgedObservation observation, NodeObserved.Heartbeat heartbeat) {
+        return observation.answeredAfter(AgedObservation.SLOW_LATENCY)
                 ? Duration.ZERO
                 : Duration.ofMillis(
-                        Math.min(heartbeat.ageMillis(), sighting.seen().outcomeAgeMillis()));
+                        Math.min(heartbeat.ageMillis(), observation.seen().outcomeAgeMillis()));
     }
 
     private static Duration votersIdleFor(Topology topology, Evidence evidence) {

@@ -23,7 +23,7 @@ public final class Judge {
      * How long voters must be dry before they count as connected but idle. The voters of a lost
      * host are cut off sooner, and a redial would delay its failover.
      */
-    private static final Duration IDLE = VoterEvidence.HEARD.plusSeconds(1);
+    private static final Duration IDLE = VoterEvidence.CUT_OFF_AFTER.plusSeconds(1);
 
     private Judge() {}
 
@@ -154,8 +154,8 @@ public final class Judge {
      * if they can log in, it keeps serving.
      */
     private static boolean loginsFailedTooLong(ClusterSpec spec, LoginEvidence logins) {
-        Duration patience = spec.failover().noLogins();
-        return patience.isPositive() && logins.shut().compareTo(patience) >= 0;
+        Duration timeout = spec.failover().noLogins();
+        return timeout.isPositive() && logins.shut().compareTo(timeout) >= 0;
     }
 
     /**

@@ -43,17 +43,17 @@ record LoginEvidence(
         List<String> lines = new ArrayList<>();
         String why = "";
         for (String vantage : failover.vantages()) {
-            AgedObservation sighting = primary.get(vantage);
+            AgedObservation observation = primary.get(vantage);
             NodeObserved.Logins logins =
-                    sighting == null || !sighting.fresh() || !sighting.alive()
+                    observation == null || !observation.fresh() || !observation.alive()
                             ? null
-                            : sighting.seen().logins();
+                            : observation.seen().logins();
             if (logins == null || logins.outcome() == ProbeOutcome.ANSWERED) {
                 continue;
             }
             Duration lasted = Duration.ofMillis(logins.ageMillis());
             Optional<StorageError> error = StorageError.of(logins.detail(), lasted);
-            if (error.isEmpty() && !Objects.requireNonNull(sighting).answered()) {
+            if (error.isEmpty() && !Objects.requireNonNull(observation).answered()) {
                 continue;
             }
             error.ifPresent(storage::add);

@@ -13,7 +13,7 @@ public final class OwnRole {
      * Matches the SQLSTATE in a server error for a failed login, a missing privilege, or a missing
      * table or schema. Clients have their own roles, pg_hba.conf lines and tables.
      */
-    private static final Pattern CONCERNED = Pattern.compile("\\((28|42|3F)[0-9A-Z]{3}\\)");
+    private static final Pattern ROLE_ERROR = Pattern.compile("\\((28|42|3F)[0-9A-Z]{3}\\)");
 
     private OwnRole() {}
 
@@ -22,6 +22,6 @@ public final class OwnRole {
      * clients can do.
      */
     public static boolean isRoleSpecific(@Nullable String detail) {
-        return detail != null && CONCERNED.matcher(detail).find();
+        return detail != null && ROLE_ERROR.matcher(detail).find();
     }
 }

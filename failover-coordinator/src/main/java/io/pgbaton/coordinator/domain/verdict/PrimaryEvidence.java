@@ -38,7 +38,7 @@ record PrimaryEvidence(
         List<String> lines) {
 
     static PrimaryEvidence of(
-            ClusterSpec.Failover failover, Map<String, AgedObservation> sightings) {
+            ClusterSpec.Failover failover, Map<String, AgedObservation> observations) {
         PrimaryEvidence all =
                 new PrimaryEvidence(
                         new TreeSet<>(),
@@ -49,18 +49,18 @@ record PrimaryEvidence(
                         new TreeMap<>(),
                         new ArrayList<>());
         for (String vantage : failover.vantages()) {
-            AgedObservation sighting = sightings.get(vantage);
-            if (sighting == null || !sighting.fresh()) {
+            AgedObservation observation = observations.get(vantage);
+            if (observation == null || !observation.fresh()) {
                 all.lines.add(vantage + ": no fresh observation");
                 continue;
             }
-            all.count(vantage, sighting, failover);
+            all.count(vantage, observation, failover);
         }
         return all;
     }
 
-    private void count(String vantage, AgedObservation sighting, ClusterSpec.Failover failover) {
-        NodeObserved seen = sighting.seen();
+    private void count(String vantage, AgedObservation observation, ClusterSpec.Failover failover) {
+        NodeObserved seen = observation.seen();
         Duration lasted = Duration.ofMillis(seen.outcomeAgeMillis());
         switch (seen.outcome()) {
             case ANSWERED, REJECTED -> alive.add(vantage);
@@ -83,7 +83,7 @@ record PrimaryEvidence(
             }
             case SILENT -> failing.add(vantage);
         }
-        if (sighting.missed() && sighting.missedFor().compareTo(failover.silence()) >= 0) {
+        if (observation.missed() && observation.missedFor().compareTo(failover.silence()) >= 0) {
             provenMissing.add(vantage);
         }
         lines.add(
@@ -95,8 +95,8 @@ record PrimaryEvidence(
                         + " probe(s) in "
                         + seen.outcomeAgeMillis()
                         + " ms"
-                        + (sighting.missedFor().compareTo(lasted) > 0
-                                ? ", unreachable for " + sighting.missedFor().toMillis() + " ms"
+                        + (observation.missedFor().compareTo(lasted) > 0
+                                ? ", unreachable for " + observation.missedFor().toMillis() + " ms"
                                 : ""));
     }
 }

@@ -18,13 +18,13 @@ import java.util.Set;
 public sealed interface Redialing {
 
     /** The minimum interval between two redials, as a multiple of {@code failover.silence}. */
-    int REST = 3;
+    int INTERVAL_FACTOR = 3;
 
     /**
      * The minimum interval between two redials if only new logins fail, as a multiple of {@code
      * failover.silence}. The voters' existing connections may well be healthy in that case.
      */
-    int LONG_REST = 20;
+    int LOGIN_FAILURE_INTERVAL_FACTOR = 20;
 
     /** No redial has been requested. */
     record Idle() implements Redialing {}
@@ -66,12 +66,12 @@ public sealed interface Redialing {
             case Underway u -> true;
             case Done d ->
                     d.since(nanos).compareTo(silence) < 0
-                            || d.since(nanos).compareTo(VoterEvidence.HEARD) < 0;
+                            || d.since(nanos).compareTo(VoterEvidence.CUT_OFF_AFTER) < 0;
         };
     }
 
     private static Duration rest(Judgement judgement, Duration silence) {
-        return silence.multipliedBy(judgement.verdict().servesClients() ? LONG_REST : REST);
+        return silence.multipliedBy(judgement.verdict().servesClients() ? LOGIN_FAILURE_INTERVAL_FACTOR : INTERVAL_FACTOR);
     }
 
     /**

@@ -38,7 +38,7 @@ record VoterEvidence(
         List<String> lines) {
 
     /** A walreceiver whose last message is older than this counts as cut off. */
-    static final Duration HEARD = Duration.ofSeconds(2);
+    static final Duration CUT_OFF_AFTER = Duration.ofSeconds(2);
 
     /**
      * @param reconnecting the voters that the decider has just disconnected, which do not count as
@@ -111,7 +111,7 @@ record VoterEvidence(
      */
     private static boolean answeredTooLate(Evidence evidence, String voter) {
         return evidence.answer(voter)
-                .filter(sighting -> sighting.answeredAfter(AgedObservation.FRESH))
+                .filter(observation -> observation.answeredAfter(AgedObservation.MAX_AGE))
                 .isPresent();
     }
 
@@ -122,7 +122,7 @@ record VoterEvidence(
     static boolean hears(NodeState.Receiver receiver) {
         return receiver.status().equals("streaming")
                 && receiver.lastMessageAgeMillis() != null
-                && receiver.lastMessageAgeMillis() <= HEARD.toMillis();
+                && receiver.lastMessageAgeMillis() <= CUT_OFF_AFTER.toMillis();
     }
 
     /**

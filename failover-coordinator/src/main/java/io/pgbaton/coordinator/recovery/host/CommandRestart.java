@@ -45,14 +45,14 @@ public record CommandRestart(
         if (command == null) {
             return unavailableReason();
         }
-        Optional<String> trouble = runOnce(command, node);
-        if (trouble.isEmpty() || !activity.isWorking(node.name())) {
-            return trouble;
+        Optional<String> problem = runOnce(command, node);
+        if (problem.isEmpty() || !activity.isWorking(node.name())) {
+            return problem;
         }
         return switch (awaitEndOfWork(node.name())) {
             case RUNNING -> Optional.empty();
             case DOWN -> runOnce(command, node);
-            case WORKING, UNKNOWN -> trouble;
+            case WORKING, UNKNOWN -> problem;
         };
     }
 
@@ -60,7 +60,7 @@ public record CommandRestart(
         return new HostCommand(declared, node, permitted)
                 .run(() -> activity.isWorking(node.name()))
                 .failureReason()
-                .map(trouble -> "restart.command " + trouble);
+                .map(problem -> "restart.command " + problem);
     }
 
     private NodeActivity.State awaitEndOfWork(String node) {

@@ -21,7 +21,7 @@ public final class HostCommand {
 
     private static final Duration POLL = Duration.ofMillis(500);
 
-    private final List<String> words;
+    private final List<String> arguments;
     private final Duration timeout;
     private final PermittedPrograms permitted;
     private volatile boolean withdrawn;
@@ -59,7 +59,7 @@ public final class HostCommand {
             ClusterSpec.Command command, ClusterSpec.Node node, PermittedPrograms permitted) {
         this.permitted = permitted;
         this.timeout = command.timeout();
-        this.words =
+        this.arguments =
                 command.command().stream()
                         .map(w -> w.replace("{host}", node.host()).replace("{node}", node.name()))
                         .toList();
@@ -79,14 +79,14 @@ public final class HostCommand {
         if (withdrawn) {
             return WITHDRAWN;
         }
-        Optional<String> objection = permitted.objection(words.getFirst());
+        Optional<String> objection = permitted.objection(arguments.getFirst());
         if (objection.isPresent()) {
             return new Result(End.NOT_STARTED, objection.get());
         }
         try {
-            Process started = new Subprocess(words).start();
+            Process started = new Subprocess(arguments).start();
             process = started;
-            LastOutputLine said = LastOutputLine.of(started.getInputStream());
+            LastOutputLine reported = LastOutputLine.of(started.getInputStream());
             if (withdrawn) {
                 Subprocess.kill(started);
             }
@@ -102,7 +102,7 @@ public final class HostCommand {
             if (status == 0) {
                 return new Result(End.DONE, detail);
             }
-            String why = said.awaitLastLine();
+            String why = reported.awaitLastLine();
             return new Result(End.FAILED, why.isEmpty() ? detail : detail + ": " + why);
         } catch (IOException e) {
             return new Result(End.NOT_STARTED, String.valueOf(e.getMessage()));

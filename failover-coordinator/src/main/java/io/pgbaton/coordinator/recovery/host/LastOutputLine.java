@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class LastOutputLine {
 
-    private static final int MOST = 300;
-    private static final long PATIENCE_MILLIS = 500;
+    private static final int MAX_LENGTH = 300;
+    private static final long TIMEOUT_MILLIS = 500;
 
     private final CountDownLatch over = new CountDownLatch(1);
     private volatile String line = "";
@@ -22,19 +22,19 @@ final class LastOutputLine {
     private LastOutputLine() {}
 
     /** Starts reading the output on a new thread. */
-    static LastOutputLine of(InputStream said) {
+    static LastOutputLine of(InputStream output) {
         LastOutputLine words = new LastOutputLine();
-        Thread.ofVirtual().name("last-words").start(() -> words.read(said));
+        Thread.ofVirtual().name("last-words").start(() -> words.read(output));
         return words;
     }
 
-    private void read(InputStream said) {
+    private void read(InputStream output) {
         byte[] buffer = new byte[4096];
         StringBuilder last = new StringBuilder();
-        try (said) {
-            for (int size = said.read(buffer); size >= 0; size = said.read(buffer)) {
+        try (output) {
+            for (int size = output.read(buffer); size >= 0; size = output.read(buffer)) {
                 last.append(new String(buffer, 0, size, StandardCharsets.UTF_8));
-                last.delete(0, Math.max(0, last.length() - 2 * MOST));
+                last.delete(0, Math.max(0, last.length() - 2 * MAX_LENGTH));
                 line = last(last.toString());
             }
         } catch (IOException e) {
@@ -47,7 +47,7 @@ final class LastOutputLine {
     private static String last(String text) {
         String line =
                 text.lines().filter(each -> !each.isBlank()).reduce("", (_, next) -> next).strip();
-        return line.replaceAll("\\p{Cntrl}", " ").substring(Math.max(0, line.length() - MOST));
+        return line.replaceAll("\\p{Cntrl}", " ").substring(Math.max(0, line.length() - MAX_LENGTH));
     }
 
     /**
@@ -55,7 +55,7 @@ final class LastOutputLine {
      * the program has exited.
      */
     String awaitLastLine() throws InterruptedException {
-        boolean _ = over.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        boolean _ = over.await(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         return line;
     }
 }

@@ -35,14 +35,14 @@ import java.util.TreeMap;
  */
 public final class Handover {
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
     private final StepTimes times;
 
     /** Creates one run of a handover, which executes on the calling thread. */
-    public Handover(RecoveryContext context, JournalStore book, PoolPauses pauses) {
+    public Handover(RecoveryContext context, JournalStore journalStore, PoolPauses pauses) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses = pauses;
         this.times = new StepTimes(context.clock());
     }
@@ -57,25 +57,25 @@ public final class Handover {
     public void begin(Topology topology, String site, String author, TransactionDrain drain)
             throws SwitchoverAborted {
         Journal planned =
-                book.succession()
+                journalStore.succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 topology.primary(),
                                 "to site " + site + ", requested by " + author,
                                 context.clock().instant());
-        try (PoolPauses.PauseWatch look = pauses.startWatching();
-                WriteHalt standstill =
+        try (PoolPauses.PauseWatch pauseWatch = pauses.startWatching();
+                WriteHalt writeHalt =
                         new WriteHalt(context.access(planned.promise()), topology.primary())) {
             try {
-                drain.awaitTransactions(standstill);
+                drain.awaitTransactions(writeHalt);
             } catch (NodeException | HigherPromiseException e) {
                 throw new SwitchoverAborted(String.valueOf(e.getMessage()));
             }
             times.recordStepEnd("calm", null);
-            context.tellStarted(book.succession().begin(planned, List.of()), false);
+            context.tellStarted(journalStore.succession().begin(planned, List.of()), false);
             times.recordStepEnd("own", null);
             try {
-                halt(topology, look, drain, standstill);
+                halt(topology, pauseWatch, drain, writeHalt);
             } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
                 note(Journal.GIVEN_UP, String.valueOf(e.getMessage()));
                 return;
@@ -84,7 +84,7 @@ public final class Handover {
                     note(Journal.GIVING, "to site " + site),
                     "site " + site + " may now become the active site");
             try {
-                standstill.writeLastCommit(
+                writeHalt.writeLastCommit(
                         "insert into pgbaton.site (epoch, site) values (%s, %s)"
                                 .formatted(planned.epoch(), Sql.literal(site)));
             } catch (NodeException e) {
@@ -100,15 +100,15 @@ public final class Handover {
 
     private void halt(
             Topology topology,
-            PoolPauses.PauseWatch look,
+            PoolPauses.PauseWatch pauseWatch,
             TransactionDrain drain,
-            WriteHalt standstill)
+            WriteHalt writeHalt)
             throws SwitchoverAborted, NodeException {
-        standstill.prepare();
-        Journal revoking = book.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
-        Deadline deadline = drain.whilePaused(standstill, look, revoking.epoch());
+        writeHalt.prepare();
+        Journal revoking = journalStore.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
+        Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, revoking.epoch());
         times.recordStepEnd("pause", null);
-        times.recordStepEnd("standstill", "at " + standstill.halt(topology.epoch(), deadline));
+        times.recordStepEnd("standstill", "at " + writeHalt.halt(topology.epoch(), deadline));
     }
 
     /**
@@ -119,7 +119,7 @@ public final class Handover {
      *     stays active, which is then recorded in the journal
      */
     public Map<String, String> stayActive(Journal giving) {
-        NodeAccess access = context.access(book.takeOver(giving).promise());
+        NodeAccess access = context.access(journalStore.takeOver(giving).promise());
         Map<String, String> against = new TreeMap<>();
         for (ClusterSpec.Node node : context.spec().remoteNodes()) {
             try (ControlSession control = access.openControl(node.name())) {
@@ -136,11 +136,11 @@ public final class Handover {
 
     private Journal note(String step, String detail) {
         times.recordStepEnd(step, detail);
-        return book.write(times.addTo(open()));
+        return journalStore.write(times.addTo(open()));
     }
 
     private Journal open() {
-        return book.openJournal()
+        return journalStore.openJournal()
                 .orElseThrow(() -> new IllegalStateException("no journal is open"));
     }
 }

@@ -27,7 +27,7 @@ public final class PoolPauses {
      * The interval for reading the keys again, which limits the delay if the etcd watch delivers
      * nothing.
      */
-    private static final Duration LIST_AGAIN = Duration.ofMillis(200);
+    private static final Duration RELIST_INTERVAL = Duration.ofMillis(200);
 
     private final Store store;
     private final String prefix;
@@ -86,11 +86,11 @@ public final class PoolPauses {
     /** A watch on the pause reports of the pools. */
     public final class PauseWatch implements AutoCloseable {
 
-        private final Semaphore news = new Semaphore(0);
-        private final EtcdCache replica = new EtcdCache(store, prefix, found -> news.release());
+        private final Semaphore changes = new Semaphore(0);
+        private final EtcdCache cache = new EtcdCache(store, prefix, found -> changes.release());
 
         private PauseWatch() {
-            replica.read();
+            cache.read();
         }
 
         /**
@@ -128,11 +128,11 @@ public final class PoolPauses {
 
         private void awaitNews(Deadline deadline) throws SwitchoverAborted {
             try {
-                long bound = Math.min(deadline.remainingNanos(), LIST_AGAIN.toNanos());
-                if (!news.tryAcquire(bound, TimeUnit.NANOSECONDS)) {
-                    replica.read();
+                long bound = Math.min(deadline.remainingNanos(), RELIST_INTERVAL.toNanos());
+                if (!changes.tryAcquire(bound, TimeUnit.NANOSECONDS)) {
+                    cache.read();
                 }
-                news.drainPermits();
+                changes.drainPermits();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new SwitchoverAborted("interrupted while the pools were pausing");
@@ -140,14 +140,14 @@ public final class PoolPauses {
         }
 
         private @Nullable Epoch paused(String pool) {
-            return replica.entryAt(prefix + pool)
+            return cache.entryAt(prefix + pool)
                     .map(entry -> store.read(entry, PausedPool.class).value().epoch())
                     .orElse(null);
         }
 
         @Override
         public void close() {
-            replica.close();
+            cache.close();
         }
     }
 }

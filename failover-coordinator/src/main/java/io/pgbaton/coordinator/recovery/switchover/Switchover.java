@@ -66,14 +66,14 @@ public final class Switchover {
             "the active coordinator failed or lost its lease during the switchover";
 
     private final RecoveryContext context;
-    private final JournalStore book;
+    private final JournalStore journalStore;
     private final PoolPauses pauses;
     private final StepTimes times;
 
     /** Creates one run of a switchover, which executes on the calling thread. */
-    public Switchover(RecoveryContext context, JournalStore book, PoolPauses pauses) {
+    public Switchover(RecoveryContext context, JournalStore journalStore, PoolPauses pauses) {
         this.context = context;
-        this.book = book;
+        this.journalStore = journalStore;
         this.pauses = pauses;
         this.times = new StepTimes(context.clock());
     }
@@ -90,33 +90,33 @@ public final class Switchover {
             throws SwitchoverAborted {
         String to = Objects.requireNonNull(preflight.to(), "a candidate");
         Journal planned =
-                book.succession()
+                journalStore.succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 preflight.from(),
                                 "to " + to + ", requested by " + request.author(),
                                 context.clock().instant());
         NodeAccess access = context.access(planned.promise());
-        try (PoolPauses.PauseWatch look = pauses.startWatching();
-                WriteHalt standstill = new WriteHalt(access, planned.oldPrimary());
+        try (PoolPauses.PauseWatch pauseWatch = pauses.startWatching();
+                WriteHalt writeHalt = new WriteHalt(access, planned.oldPrimary());
                 ParallelRevocation revocation = new ParallelRevocation()) {
             revocation.open(access, context.nodesWithout(planned.oldPrimary()));
-            awaitTransactions(standstill, drain);
-            Journal preparing = book.succession().begin(planned, request, preflight);
+            awaitTransactions(writeHalt, drain);
+            Journal preparing = journalStore.succession().begin(planned, request, preflight);
             times.recordStepEnd("own", null);
             context.tellStarted(preparing, false);
             try {
-                drain.beforePause(standstill);
-                standstill.prepare();
+                drain.beforePause(writeHalt);
+                writeHalt.prepare();
             } catch (NodeException | HigherPromiseException e) {
-                return takeBack(preparing, e, standstill, revocation);
+                return takeBack(preparing, e, writeHalt, revocation);
             }
             revocation.prepare();
             revocation.awaitPrepared(context.timing().settle());
             times.recordStepEnd("prepare", null);
-            Journal revoking = book.write(times.addTo(preparing).withPhase(RecoveryPhase.REVOKING));
+            Journal revoking = journalStore.write(times.addTo(preparing).withPhase(RecoveryPhase.REVOKING));
             times.recordStepEnd("revoking-journaled", null);
-            return handOver(access, revoking, to, look, drain, standstill, revocation);
+            return handOver(access, revoking, to, pauseWatch, drain, writeHalt, revocation);
         }
     }
 
@@ -124,10 +124,10 @@ public final class Switchover {
      * Waits for the running transactions, so that a long one is detected before any client is
      * paused.
      */
-    private void awaitTransactions(WriteHalt standstill, TransactionDrain drain)
+    private void awaitTransactions(WriteHalt writeHalt, TransactionDrain drain)
             throws SwitchoverAborted {
         try {
-            drain.awaitTransactions(standstill);
+            drain.awaitTransactions(writeHalt);
         } catch (NodeException e) {
             throw new SwitchoverAborted(e);
         } catch (HigherPromiseException e) {
@@ -138,14 +138,14 @@ public final class Switchover {
 
     /** Continues the open journal of a switchover, which this decider or a predecessor began. */
     public Outcome resume(Journal open) {
-        boolean foreign = open.token() != book.token();
-        Journal journal = book.takeOver(open);
+        boolean foreign = open.token() != journalStore.token();
+        Journal journal = journalStore.takeOver(open);
         if (foreign) {
             context.tellStarted(journal, true);
         }
         if (context.spec().isRemote(journal.oldPrimary())) {
             // The old primary is at the other site, so this site cannot roll back to it.
-            return new Recovery(context, book).resume(journal);
+            return new Recovery(context, journalStore).resume(journal);
         }
         return switch (journal.phase()) {
             case PREPARING, REVOKING -> {
@@ -153,14 +153,14 @@ public final class Switchover {
                 // Continue as a recovery only if the journal is still in REVOKING. Once the
                 // re-adoption has begun, its phase determines how to continue.
                 Optional<Journal> untouched =
-                        book.openJournal()
+                        journalStore.openJournal()
                                 .filter(now -> now.phase() == RecoveryPhase.REVOKING)
                                 .filter(this::canContinueWithoutOldPrimary);
                 yield back instanceof Outcome.Open && untouched.isPresent()
-                        ? new Recovery(context, book).resume(untouched.get())
+                        ? new Recovery(context, journalStore).resume(untouched.get())
                         : back;
             }
-            default -> new Recovery(context, book).resume(journal);
+            default -> new Recovery(context, journalStore).resume(journal);
         };
     }
 
@@ -177,26 +177,26 @@ public final class Switchover {
             NodeAccess access,
             Journal journal,
             String to,
-            PoolPauses.PauseWatch look,
+            PoolPauses.PauseWatch pauseWatch,
             TransactionDrain drain,
-            WriteHalt standstill,
+            WriteHalt writeHalt,
             ParallelRevocation revocation) {
         Journal chosen;
         try {
-            Deadline deadline = drain.whilePaused(standstill, look, journal.epoch());
+            Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, journal.epoch());
             times.recordStepEnd("pause", null);
             Lsn flushed =
-                    standstill.haltAndAwaitCandidate(
+                    writeHalt.haltAndAwaitCandidate(
                             topology().epoch(), to, heldStandbys(revocation, false), deadline);
             times.recordStepEnd("standstill", "at " + flushed);
             chosen = choose(journal, to, flushed, revocation, deadline);
             // Promotable held standbys are disconnected only now, because until here a rollback
             // might have needed their acknowledgements.
-            standstill.terminateWalsenders(heldStandbys(revocation, true), deadline);
+            writeHalt.terminateWalsenders(heldStandbys(revocation, true), deadline);
         } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
-            return takeBack(journal, e, standstill, revocation);
+            return takeBack(journal, e, writeHalt, revocation);
         }
-        return new PromoteAndSeal(context, book, times, access).runAfterChoice(chosen, revocation);
+        return new PromoteAndSeal(context, journalStore, times, access).runAfterChoice(chosen, revocation);
     }
 
     /**
@@ -211,8 +211,8 @@ public final class Switchover {
     }
 
     private Outcome takeBack(
-            Journal journal, Exception why, WriteHalt standstill, ParallelRevocation revocation) {
-        standstill.close();
+            Journal journal, Exception why, WriteHalt writeHalt, ParallelRevocation revocation) {
+        writeHalt.close();
         revocation.close();
         return rollBack(journal, String.valueOf(why.getMessage()));
     }
@@ -224,7 +224,7 @@ public final class Switchover {
             ParallelRevocation revocation,
             Deadline deadline)
             throws SwitchoverAborted {
-        List<QuorumRule> rules = Quorum.rules(topology(), book.epochs());
+        List<QuorumRule> rules = Quorum.rules(topology(), journalStore.epochs());
         revocation.revokeAll(
                 context.timing().settle(),
                 nodes -> nodes.contains(to) && Quorum.hasEnoughRevoked(rules, nodes));
@@ -260,20 +260,20 @@ public final class Switchover {
      */
     private Outcome rollBack(Journal journal, String why) {
         requireSamePhase(journal);
-        Journal told = journal;
+        Journal reported = journal;
         if (journal.abortReason().isEmpty()) {
             times.recordStepEnd(Journal.GIVEN_UP, why);
-            told = times.addTo(journal);
+            reported = times.addTo(journal);
         }
-        if (told.phase() == RecoveryPhase.PREPARING) {
-            told = told.withPhase(RecoveryPhase.REVOKING);
+        if (reported.phase() == RecoveryPhase.PREPARING) {
+            reported = reported.withPhase(RecoveryPhase.REVOKING);
         }
-        if (!told.equals(journal)) {
-            book.write(told);
+        if (!reported.equals(journal)) {
+            journalStore.write(reported);
         }
         Outcome outcome =
-                new Readoption(context, book, times, context.access(journal.promise()))
-                        .tryInsteadOfPromotion(told, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
+                new Readoption(context, journalStore, times, context.access(journal.promise()))
+                        .tryInsteadOfPromotion(reported, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
         return outcome instanceof Outcome.Sealed ? new Outcome.RolledBack(why) : outcome;
     }
 
@@ -282,7 +282,7 @@ public final class Switchover {
      * no return, whatever has failed.
      */
     private void requireSamePhase(Journal journal) {
-        RecoveryPhase stands = book.openJournal().map(Journal::phase).orElse(RecoveryPhase.DONE);
+        RecoveryPhase stands = journalStore.openJournal().map(Journal::phase).orElse(RecoveryPhase.DONE);
         if (stands != journal.phase()) {
             throw new IllegalStateException(
                     "epoch " + journal.epoch() + " is " + stands + ", not " + journal.phase());
@@ -290,6 +290,6 @@ public final class Switchover {
     }
 
     private Topology topology() {
-        return book.topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return journalStore.topology().orElseThrow(() -> new IllegalStateException("no topology"));
     }
 }

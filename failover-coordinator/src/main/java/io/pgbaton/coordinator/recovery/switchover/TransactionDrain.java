@@ -44,15 +44,15 @@ public final class TransactionDrain {
     }
 
     /** Runs switchover step 1 in the primary's locked session. Changes nothing. */
-    public void awaitTransactions(WriteHalt standstill) throws NodeException, SwitchoverAborted {
+    public void awaitTransactions(WriteHalt writeHalt) throws NodeException, SwitchoverAborted {
         if (waitedFrom != null) {
             // Transactions that began during the wait are left to step 3. This call only aborts the
             // switchover if the node is a standby.
-            standstill.awaitOrDescribeBlockers(Deadline.after(Duration.ZERO));
+            writeHalt.awaitOrDescribeBlockers(Deadline.after(Duration.ZERO));
             return;
         }
         Optional<String> blocking =
-                standstill.awaitOrDescribeBlockers(Deadline.after(context.timing().switchover()));
+                writeHalt.awaitOrDescribeBlockers(Deadline.after(context.timing().switchover()));
         if (blocking.isPresent()) {
             throw new SwitchoverAborted(blocking.get() + "; " + DrainPlan.ADVICE);
         }
@@ -62,11 +62,11 @@ public final class TransactionDrain {
      * With {@code --terminate}, terminates the transactions that outlasted step 1, while other
      * clients can still work.
      */
-    void beforePause(WriteHalt standstill) throws NodeException {
+    void beforePause(WriteHalt writeHalt) throws NodeException {
         if (!plan.terminate() || waitedFrom == null) {
             return;
         }
-        ClientTransactions transactions = standstill.transactions();
+        ClientTransactions transactions = writeHalt.transactions();
         terminate(transactions, waitedFrom);
         if (transactions.hasSuperuserTransaction(waitedFrom)) {
             // A superuser's session can be terminated only together with all others, so do not
@@ -81,9 +81,9 @@ public final class TransactionDrain {
      *
      * @return the deadline for steps 4 to 7
      */
-    public Deadline whilePaused(WriteHalt standstill, PoolPauses.PauseWatch pools, Epoch epoch)
+    public Deadline whilePaused(WriteHalt writeHalt, PoolPauses.PauseWatch pools, Epoch epoch)
             throws NodeException, SwitchoverAborted {
-        ClientTransactions transactions = standstill.transactions();
+        ClientTransactions transactions = writeHalt.transactions();
         String pausedFrom = transactions.now();
         Deadline wait = Deadline.after(pause);
         boolean drained = wait.poll().until(() -> transactions.haveEnded(pausedFrom));

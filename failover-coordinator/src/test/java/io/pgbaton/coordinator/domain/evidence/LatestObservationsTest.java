@@ -55,11 +55,11 @@ class LatestObservationsTest {
         }
 
         // When
-        AgedObservation sighting = of(other.at(nanos(2100)), "a", "pg1");
+        AgedObservation observation = of(other.at(nanos(2100)), "a", "pg1");
 
         // Then
-        assertThat(sighting.age()).isEqualTo(Duration.ofMillis(100));
-        assertThat(sighting.fresh()).isTrue();
+        assertThat(observation.age()).isEqualTo(Duration.ofMillis(100));
+        assertThat(observation.fresh()).isTrue();
     }
 
     @Test
@@ -101,7 +101,7 @@ class LatestObservationsTest {
 
         // Then
         assertThat(news).isFalse();
-        assertThat(of(clocks.book.at(nanos(2600)), "a", "pg1").seen().at())
+        assertThat(of(clocks.observations.at(nanos(2600)), "a", "pg1").seen().at())
                 .isEqualTo(WALL.plusMillis(2500));
     }
 
@@ -128,7 +128,7 @@ class LatestObservationsTest {
         clocks.arrives("b", "pg2", 1900, 2000);
 
         // When
-        Evidence evidence = clocks.book.at(nanos(2000));
+        Evidence evidence = clocks.observations.at(nanos(2000));
 
         // Then
         assertThat(evidence.of("pg1")).containsOnlyKeys("a", "b");

@@ -131,7 +131,7 @@ class RegionForecastTest {
                         1,
                         Instant.EPOCH,
                         "adopted");
-        ComponentStatus parts =
+        ComponentStatus components =
                 new ComponentStatus(
                         Map.of("x", "s1:8081", "y", "https://s2:8081", "z", "s3:8081"),
                         Set.of(),
@@ -151,7 +151,7 @@ class RegionForecastTest {
                                 List.of(
                                         new ComponentStatus.Instance("one", "s1:8082"),
                                         new ComponentStatus.Instance("two", "s2:8082"))));
-        return new RegionForecast(spec, topology, parts, voters, Set.of("x", "y", "z"))
+        return new RegionForecast(spec, topology, components, voters, Set.of("x", "y", "z"))
                 .losses(true);
     }
 }

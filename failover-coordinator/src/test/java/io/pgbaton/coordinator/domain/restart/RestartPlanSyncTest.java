@@ -95,13 +95,13 @@ class RestartPlanSyncTest {
     @Test
     void shouldNotBeFurtherBehindThanASwitchoverAllows() {
         // When
-        senders(NodeStates.sender("pg2", Lag.MOST));
+        senders(NodeStates.sender("pg2", Lag.MAX_BYTES));
 
         // Then
         assertThat(notInSync()).isEmpty();
 
         // When
-        senders(NodeStates.sender("pg2", Lag.MOST + 1));
+        senders(NodeStates.sender("pg2", Lag.MAX_BYTES + 1));
 
         // Then
         assertThat(notInSync()).contains("pg2 is behind pg1");

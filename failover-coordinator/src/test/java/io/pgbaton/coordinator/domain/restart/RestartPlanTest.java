@@ -76,7 +76,7 @@ class RestartPlanTest {
                 NodeStates.primary(
                         "0/3000000",
                         NodeStates.sender("pg2", 0),
-                        NodeStates.sender("pg3", Lag.MOST + 1)),
+                        NodeStates.sender("pg3", Lag.MAX_BYTES + 1)),
                 "a");
 
         // Then

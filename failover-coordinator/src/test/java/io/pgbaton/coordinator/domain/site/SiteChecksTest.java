@@ -116,25 +116,25 @@ class SiteChecksTest {
         b.primary("pg1", 5, 100L << 20).standby("pg4", 5, "pg1", 1).standby("pg5", 5, "pg1", 2);
 
         // Then
-        assertThat(objections(checks(b).forStandbySite(Readiness.GOOD, List.of())))
+        assertThat(objections(checks(b).forStandbySite(Readiness.NO_PROBLEMS, List.of())))
                 .containsExactly("pg5 is 100 MB behind; try again once it has caught up");
     }
 
     @Test
     void shouldRequestTheActiveRoleOnlyWhileAllLocalNodesFollow() {
-        assertThat(objections(checks(b).forStandbySite(Readiness.GOOD, List.of())))
+        assertThat(objections(checks(b).forStandbySite(Readiness.NO_PROBLEMS, List.of())))
                 .singleElement()
                 .asString()
                 .contains("--force");
         assertThat(
                         objections(
                                 checks(b.primary("pg1", 5))
-                                        .forStandbySite(Readiness.GOOD, List.of())))
+                                        .forStandbySite(Readiness.NO_PROBLEMS, List.of())))
                 .isEmpty();
         assertThat(
                         objections(
                                 checks(b.standby("pg5", 4, "pg1", 0))
-                                        .forStandbySite(Readiness.GOOD, List.of())))
+                                        .forStandbySite(Readiness.NO_PROBLEMS, List.of())))
                 .containsExactly("pg5 does not stream from pg1");
     }
 
@@ -147,7 +147,7 @@ class SiteChecksTest {
                         new Finding(Finding.Kind.KAFKA_AWAY, "orders", false, "no Kafka"));
 
         // When, Then
-        assertThat(objections(checks(b.primary("pg1", 5)).forStandbySite(Readiness.GOOD, parts)))
+        assertThat(objections(checks(b.primary("pg1", 5)).forStandbySite(Readiness.NO_PROBLEMS, parts)))
                 .containsExactly("no monitor");
     }
 
@@ -218,16 +218,16 @@ class SiteChecksTest {
                         new TreeMap<>(),
                         List.of(ReadinessFinding.weak("pg2", "whether it matches")));
 
-        assertThat(takeover(Readiness.GOOD, now).reasons())
+        assertThat(takeover(Readiness.NO_PROBLEMS, now).reasons())
                 .containsExactly("pg1 is unreachable or does not accept writes");
         b.primary("pg1", 5);
-        TakeoverReadiness ready = takeover(Readiness.GOOD, now);
+        TakeoverReadiness ready = takeover(Readiness.NO_PROBLEMS, now);
         assertThat(ready.state()).isEqualTo(State.READY);
         assertThat(
                         List.of(
                                 ready.asOf(now.plusSeconds(60)),
-                                takeover(Readiness.GOOD, null),
-                                takeover(Readiness.GOOD, now.minusSeconds(301)),
+                                takeover(Readiness.NO_PROBLEMS, null),
+                                takeover(Readiness.NO_PROBLEMS, now.minusSeconds(301)),
                                 takeover(unchecked, now)))
                 .allMatch(result -> result.state() == State.UNKNOWN);
         assertThat(
@@ -263,9 +263,9 @@ class SiteChecksTest {
                 .toList();
     }
 
-    private static SiteReport report(SiteViewBuilder sights, @Nullable SiteReport before) {
+    private static SiteReport report(SiteViewBuilder snapshots, @Nullable SiteReport before) {
         return SiteReports.of(
-                sights.now(),
+                snapshots.now(),
                 SiteReport.Role.FOLLOWS,
                 AT_A,
                 List.of(),
@@ -274,12 +274,12 @@ class SiteChecksTest {
                 SiteViewBuilder.NOON);
     }
 
-    private static List<Check> forced(SiteViewBuilder sights, boolean fenced) {
-        return checks(sights).forForcedTakeover(new SiteActivationRequest.Force("fire", fenced));
+    private static List<Check> forced(SiteViewBuilder snapshots, boolean fenced) {
+        return checks(snapshots).forForcedTakeover(new SiteActivationRequest.Force("fire", fenced));
     }
 
-    private static SiteChecks checks(SiteViewBuilder sights) {
-        return new SiteChecks(sights.now(), AT_A, null, Map.of());
+    private static SiteChecks checks(SiteViewBuilder snapshots) {
+        return new SiteChecks(snapshots.now(), AT_A, null, Map.of());
     }
 
     private static List<String> objections(List<Check> checks) {

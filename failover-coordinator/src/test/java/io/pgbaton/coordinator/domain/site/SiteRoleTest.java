@@ -124,9 +124,9 @@ class SiteRoleTest {
                 .withStep(new Journal.Step(step, SiteViewBuilder.NOON, 0, null));
     }
 
-    private static Role role(SiteViewBuilder sights, @Nullable Journal open, SiteRecord record) {
+    private static Role role(SiteViewBuilder snapshots, @Nullable Journal open, SiteRecord record) {
         return new SiteRole(
-                        sights.now(),
+                        snapshots.now(),
                         AT_A,
                         open,
                         open == null ? AT_A.epoch() : open.epoch(),

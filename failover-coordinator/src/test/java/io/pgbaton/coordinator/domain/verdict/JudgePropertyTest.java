@@ -57,7 +57,7 @@ class JudgePropertyTest {
         }
 
         EvidenceBuilder sights() {
-            EvidenceBuilder sights = new EvidenceBuilder();
+            EvidenceBuilder snapshots = new EvidenceBuilder();
             for (Look look : looks) {
                 NodeState state =
                         look.outcome == ProbeOutcome.ANSWERED ? EvidenceBuilder.primary() : null;
@@ -70,22 +70,23 @@ class JudgePropertyTest {
                                 look.lasted,
                                 look.missing,
                                 state);
-                sights.put(seen, Duration.ofMillis(look.age));
+                snapshots.put(seen, Duration.ofMillis(look.age));
             }
             for (int i = 0; i < voters.size(); i++) {
                 String node = "pg" + (i + 2);
                 switch (voters.get(i)) {
-                    case VOUCHES -> sights.streaming(node);
-                    case CUT_OFF -> sights.cutOff(node);
-                    case STALE_CUT_OFF -> sights.cutOff(node).aged(node, Duration.ofMillis(1001));
+                    case VOUCHES -> snapshots.streaming(node);
+                    case CUT_OFF -> snapshots.cutOff(node);
+                    case STALE_CUT_OFF ->
+                            snapshots.cutOff(node).aged(node, Duration.ofMillis(1001));
                     case UNREACHABLE -> {}
                 }
             }
-            return sights;
+            return snapshots;
         }
 
-        boolean convicts(EvidenceBuilder sights) {
-            return Judge.judge(spec(), topology(), sights.evidence()).verdict().convicts();
+        boolean convicts(EvidenceBuilder snapshots) {
+            return Judge.judge(spec(), topology(), snapshots.evidence()).verdict().convicts();
         }
     }
 
@@ -139,12 +140,16 @@ class JudgePropertyTest {
     @Property
     void shouldConvictOnFullEvidence(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder sights = new EvidenceBuilder();
-        sights.refused("pg1", 2, 100, VANTAGES.subList(0, situation.named).toArray(String[]::new));
-        situation.topology().rules().forEach(r -> sights.cutOff(r.voters().toArray(String[]::new)));
+        EvidenceBuilder snapshots = new EvidenceBuilder();
+        snapshots.refused(
+                "pg1", 2, 100, VANTAGES.subList(0, situation.named).toArray(String[]::new));
+        situation
+                .topology()
+                .rules()
+                .forEach(r -> snapshots.cutOff(r.voters().toArray(String[]::new)));
 
         // When
-        boolean convicted = situation.convicts(sights);
+        boolean convicted = situation.convicts(snapshots);
 
         // Then
         assertThat(convicted).isTrue();
@@ -174,10 +179,10 @@ class JudgePropertyTest {
             @ForAll("situations") Situation situation, @ForAll("vantages") String vantage) {
         // Given
         boolean before = situation.convicts(situation.sights());
-        EvidenceBuilder sights = situation.sights().answered("pg1", vantage);
+        EvidenceBuilder snapshots = situation.sights().answered("pg1", vantage);
 
         // When
-        boolean after = situation.convicts(sights);
+        boolean after = situation.convicts(snapshots);
 
         // Then
         assertThat(after && !before).isFalse();
@@ -186,10 +191,10 @@ class JudgePropertyTest {
     @Property
     void shouldNeverConvictOnStaleEvidence(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder sights = situation.sights().aged("pg1", Duration.ofMillis(1001));
+        EvidenceBuilder snapshots = situation.sights().aged("pg1", Duration.ofMillis(1001));
 
         // When
-        boolean convicted = situation.convicts(sights);
+        boolean convicted = situation.convicts(snapshots);
 
         // Then
         assertThat(convicted).isFalse();
@@ -198,12 +203,12 @@ class JudgePropertyTest {
     @Property
     void shouldNeverConvictOnStaleVoters(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder sights = situation.sights();
+        EvidenceBuilder snapshots = situation.sights();
         IntStream.range(0, situation.voters.size())
-                .forEach(i -> sights.aged("pg" + (i + 2), Duration.ofMillis(1001)));
+                .forEach(i -> snapshots.aged("pg" + (i + 2), Duration.ofMillis(1001)));
 
         // When
-        boolean convicted = situation.convicts(sights);
+        boolean convicted = situation.convicts(snapshots);
 
         // Then
         assertThat(convicted).isFalse();
@@ -212,15 +217,15 @@ class JudgePropertyTest {
     @Property
     void shouldNeverConvictWhileTwoNodesAcceptWrites(@ForAll("situations") Situation situation) {
         // Given
-        EvidenceBuilder sights = situation.sights();
-        sights.put(
+        EvidenceBuilder snapshots = situation.sights();
+        snapshots.put(
                 EvidenceBuilder.seen(
                         "pg1", "x", ProbeOutcome.ANSWERED, 1, 0, EvidenceBuilder.primary()),
                 FRESH);
-        sights.state("pg2", EvidenceBuilder.primary(), "a", "b", "c");
+        snapshots.state("pg2", EvidenceBuilder.primary(), "a", "b", "c");
 
         // When
-        boolean convicted = situation.convicts(sights);
+        boolean convicted = situation.convicts(snapshots);
 
         // Then
         assertThat(convicted).isFalse();

@@ -236,16 +236,16 @@ class JudgeTest {
     }
 
     private static String told(Judgement judgement) {
-        String told = judgement.verdict().label() + ": " + judgement.reason();
+        String reported = judgement.verdict().label() + ": " + judgement.reason();
         if (judgement.redial()) {
-            told += "; redial";
+            reported += "; redial";
         }
         if (judgement.deadButUnconfirmed()) {
-            told += "; proven";
+            reported += "; proven";
         }
         return judgement.unreadableVoters().isEmpty()
-                ? told
-                : told + "; unread: " + new TreeSet<>(judgement.unreadableVoters());
+                ? reported
+                : reported + "; unread: " + new TreeSet<>(judgement.unreadableVoters());
     }
 
     /** Returns a topology with these rules, in which the primary is on timeline 2. */

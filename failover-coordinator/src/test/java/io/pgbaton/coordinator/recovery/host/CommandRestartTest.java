@@ -20,7 +20,7 @@ class CommandRestartTest {
             new ClusterSpec.Node("pg1", "db1", 5432, "default", 100, true);
     private static final Duration AMPLE = Duration.ofMinutes(1);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void shouldNotKillTheCommandWhileTheNodeIsWorking() {
@@ -29,7 +29,7 @@ class CommandRestartTest {
         NodeActivity working =
                 _ -> {
                     if (checks.incrementAndGet() == 3) {
-                        assertThat(folder.resolve("done").toFile().mkdir()).isTrue();
+                        assertThat(directory.resolve("done").toFile().mkdir()).isTrue();
                     }
                     return NodeActivity.State.WORKING;
                 };
@@ -41,7 +41,7 @@ class CommandRestartTest {
                                 Duration.ofMillis(100),
                                 working))
                 .isEmpty();
-        assertThat(folder.resolve("runs")).hasSize(1);
+        assertThat(directory.resolve("runs")).hasSize(1);
     }
 
     @Test
@@ -53,43 +53,43 @@ class CommandRestartTest {
     @Test
     void shouldRunTheCommandAgainIfItGaveUpBeforeTheServerStopped() {
         // When
-        Optional<String> trouble =
+        Optional<String> problem =
                 restart(
                         "[ -e runs ]; first=$?; echo >>runs; exit $first",
                         AMPLE,
                         workingUntilFirstRunThen(NodeActivity.State.DOWN));
 
         // Then
-        assertThat(trouble).isEmpty();
-        assertThat(folder.resolve("runs")).hasSize(2);
+        assertThat(problem).isEmpty();
+        assertThat(directory.resolve("runs")).hasSize(2);
     }
 
     @Test
     void shouldNotRunTheCommandAgainIfItGaveUpBeforeTheServerStarted() {
         // When
-        Optional<String> trouble =
+        Optional<String> problem =
                 restart(
                         "echo >>runs; exit 1",
                         AMPLE,
                         workingUntilFirstRunThen(NodeActivity.State.RUNNING));
 
         // Then
-        assertThat(trouble).isEmpty();
-        assertThat(folder.resolve("runs")).hasSize(1);
+        assertThat(problem).isEmpty();
+        assertThat(directory.resolve("runs")).hasSize(1);
     }
 
     private NodeActivity workingUntilFirstRunThen(NodeActivity.State state) {
         AtomicInteger checksAfterRun = new AtomicInteger();
         return _ ->
-                Files.exists(folder.resolve("runs")) && checksAfterRun.incrementAndGet() > 5
+                Files.exists(directory.resolve("runs")) && checksAfterRun.incrementAndGet() > 5
                         ? state
                         : NodeActivity.State.WORKING;
     }
 
     private Optional<String> restart(String script, Duration timeout, NodeActivity activity) {
-        List<String> words = List.of("sh", "-c", "cd \"$0\"; " + script, folder.toString());
+        List<String> command = List.of("sh", "-c", "cd \"$0\"; " + script, directory.toString());
         return new CommandRestart(
-                        new ClusterSpec.Command(words, timeout), activity, PermittedPrograms.ALL)
+                        new ClusterSpec.Command(command, timeout), activity, PermittedPrograms.ALL)
                 .run(NODE);
     }
 }

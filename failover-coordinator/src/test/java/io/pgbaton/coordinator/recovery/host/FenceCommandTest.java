@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests when {@code fence.command} is run, using real processes. */
 class FenceCommandTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -52,7 +52,7 @@ class FenceCommandTest {
     void shouldRunNothingIfNoCommandIsConfigured() {
         // Given
         RecoveryFixture fixture = new RecoveryFixture();
-        Journal begun = Epochs.begin(fixture.book, "r1", "dead", RecoveryFixture.NOW);
+        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead", RecoveryFixture.NOW);
 
         // When
         Optional<FenceCommand> command =
@@ -66,15 +66,15 @@ class FenceCommandTest {
     @Test
     void shouldBeStartedByAFailoverThatDoesNotWaitForIt() {
         // Given
-        Path marker = folder.resolve("fenced");
-        Path held = folder.resolve("held");
+        Path marker = directory.resolve("fenced");
+        Path held = directory.resolve("held");
         RecoveryFixture fixture =
                 new RecoveryFixture(
                         "  fence: { command: [sh, -c, 'until [ -e %s ]; do sleep 0.01; done; touch %s', '{node}'] }\n"
                                 .formatted(held, marker));
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.book).begin("r1", "dead: a test");
+        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead: a test");
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);

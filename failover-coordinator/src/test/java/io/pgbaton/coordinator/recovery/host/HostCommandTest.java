@@ -22,19 +22,19 @@ class HostCommandTest {
             new ClusterSpec.Node("r1", "10.0.0.1", 5432, "eu", 100, true);
     private static final Duration LONG = Duration.ofSeconds(30);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void shouldSubstituteHostAndNodeInEachArgument() {
         // Given
-        HostCommand command = command(LONG, "touch", folder.resolve("{node}-{host}").toString());
+        HostCommand command = command(LONG, "touch", directory.resolve("{node}-{host}").toString());
 
         // When
         HostCommand.Result result = command.run();
 
         // Then
         assertThat(result.end()).isEqualTo(HostCommand.End.DONE);
-        assertThat(folder.resolve("r1-10.0.0.1")).exists();
+        assertThat(directory.resolve("r1-10.0.0.1")).exists();
     }
 
     @Test
@@ -43,7 +43,7 @@ class HostCommandTest {
         List<HostCommand.Result> results =
                 List.of(
                         command(LONG, "false").run(),
-                        command(LONG, folder.resolve("none").toString()).run());
+                        command(LONG, directory.resolve("none").toString()).run());
 
         // Then
         assertThat(results)
@@ -54,7 +54,7 @@ class HostCommandTest {
     @Test
     void shouldReportTheLastOutputLineAndNotWaitForBackgroundProcesses() throws IOException {
         // Given
-        Path server = folder.resolve("server");
+        Path server = directory.resolve("server");
 
         // When
         HostCommand.Result result =
@@ -99,9 +99,9 @@ class HostCommandTest {
                         LONG,
                         "sh",
                         "-c",
-                        "touch " + folder.resolve("began") + "; sleep 600 & wait");
+                        "touch " + directory.resolve("began") + "; sleep 600 & wait");
         CompletableFuture<HostCommand.Result> result = CompletableFuture.supplyAsync(command::run);
-        await().until(() -> Files.exists(folder.resolve("began")));
+        await().until(() -> Files.exists(directory.resolve("began")));
 
         // When
         command.cancel();
@@ -121,9 +121,9 @@ class HostCommandTest {
         List<HostCommand.Result> results =
                 Stream.of(List.of("true"), List.of("sh", "-c", "true"))
                         .map(
-                                words ->
+                                command ->
                                         new HostCommand(
-                                                        new ClusterSpec.Command(words, LONG),
+                                                        new ClusterSpec.Command(command, LONG),
                                                         NODE,
                                                         permitted)
                                                 .run())
@@ -139,9 +139,9 @@ class HostCommandTest {
         assertThat(command(LONG, "sh", "-c", "true").run().failureReason()).isEmpty();
     }
 
-    private static HostCommand command(Duration timeout, String... words) {
+    private static HostCommand command(Duration timeout, String... command) {
         return new HostCommand(
-                new ClusterSpec.Command(List.of(words), timeout), NODE, PermittedPrograms.ALL);
+                new ClusterSpec.Command(List.of(command), timeout), NODE, PermittedPrograms.ALL);
     }
 
     private static List<ProcessHandle> children() {

@@ -59,7 +59,7 @@ public final class SwitchoverFixture {
     final QuorumRule rule = fixture.rule;
 
     /** The {@link JournalStore} of the current decider. */
-    JournalStore book = fixture.book;
+    JournalStore journalStore = fixture.journalStore;
 
     public SwitchoverFixture() {
         r1.node.files.put("synchronous_standby_names", rule.standbyNames().value());
@@ -98,7 +98,7 @@ public final class SwitchoverFixture {
                                     new DrainPlan(limit, limit, false, null),
                                     null));
         } catch (SwitchoverAborted e) {
-            assertThat(book.openJournal()).as("an epoch was begun").isEmpty();
+            assertThat(journalStore.openJournal()).as("an epoch was begun").isEmpty();
             assertThat(dialer.seen()).noneMatch(RecordingDialer.Statement::changes);
             return new Outcome.RolledBack(String.valueOf(e.getMessage()));
         }
@@ -108,36 +108,36 @@ public final class SwitchoverFixture {
      * Opens the journal as a decider leaves it that dies immediately after starting the switchover.
      */
     Journal journal() {
-        return Epochs.begin(book, request, report, "to r2", RecoveryFixture.NOW);
+        return Epochs.begin(journalStore, request, report, "to r2", RecoveryFixture.NOW);
     }
 
     /** Resumes the switchover with a newly elected decider. */
     Outcome resume() {
-        book = RecoveryFixture.elected(store);
-        return switchover().resume(book.openJournal().orElseThrow());
+        journalStore = RecoveryFixture.elected(store);
+        return switchover().resume(journalStore.openJournal().orElseThrow());
     }
 
     private Switchover switchover() {
-        return new Switchover(fixture.context(dialer), book, new PoolPauses(store, "orders"));
+        return new Switchover(fixture.context(dialer), journalStore, new PoolPauses(store, "orders"));
     }
 
     Topology sealed() {
-        return book.topology().orElseThrow();
+        return journalStore.topology().orElseThrow();
     }
 
     EpochRecord record() {
-        return book.epochs().stream()
+        return journalStore.epochs().stream()
                 .filter(record -> record.epoch().equals(NEXT))
                 .findFirst()
                 .orElseThrow();
     }
 
     List<Event> told() {
-        return fixture.told;
+        return fixture.reported;
     }
 
     String aborted() {
-        return fixture.told.stream()
+        return fixture.reported.stream()
                 .filter(RecoveryAborted.class::isInstance)
                 .map(event -> ((RecoveryAborted) event).reason())
                 .findFirst()
@@ -158,7 +158,7 @@ public final class SwitchoverFixture {
         assertThat(r1.node.files.get("synchronous_standby_names"))
                 .isEqualTo(rule.standbyNames().value());
         assertThat(r1.readOnly()).isFalse();
-        assertThat(book.openJournal()).isEmpty();
+        assertThat(journalStore.openJournal()).isEmpty();
         assertThat(record().outcome()).isEqualTo(EpochRecord.Outcome.READOPTED);
         assertThat(aborted()).startsWith("r1 accepts writes again: ");
     }

@@ -27,7 +27,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldContinueAsARecoveryWhenTheOldPrimaryIsLostMidway() {
         // Given
-        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
+        fixture.journalStore.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.answers = false;
 
         // When
@@ -54,7 +54,7 @@ class SwitchoverResumeTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
-        Journal open = fixture.book.openJournal().orElseThrow();
+        Journal open = fixture.journalStore.openJournal().orElseThrow();
         assertThat(open.phase()).isEqualTo(RecoveryPhase.PROMOTING);
         assertThat(fixture.r1.fenced()).isTrue();
     }
@@ -63,7 +63,7 @@ class SwitchoverResumeTest {
     void shouldReadoptTheOldPrimaryWhenTheDeciderWasLostAfterTheFence() {
         // Given
         Journal revoking = fixture.journal().withPhase(RecoveryPhase.REVOKING);
-        fixture.book.write(revoking);
+        fixture.journalStore.write(revoking);
         fixture.r1.node.files.put("synchronous_standby_names", "ANY 1 (\"pgbaton_fenced_2\")");
         fixture.r1.node.files.put("default_transaction_read_only", "on");
 
@@ -79,7 +79,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldStayWithAnUnfencedOldPrimaryThatIsNotYetAcknowledged() {
         // Given
-        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
+        fixture.journalStore.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.markerAcknowledged = false;
 
         // When
@@ -87,7 +87,7 @@ class SwitchoverResumeTest {
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
-        assertThat(fixture.book.openJournal())
+        assertThat(fixture.journalStore.openJournal())
                 .hasValueSatisfying(
                         open -> assertThat(open.phase()).isEqualTo(RecoveryPhase.READOPTING));
         assertThat(fixture.r2.standby && fixture.r3.standby).isTrue();
@@ -108,7 +108,7 @@ class SwitchoverResumeTest {
     @Test
     void shouldRepointStandbysThatAreAheadOfTheOldPrimarysLastReadPosition() {
         // Given
-        fixture.book.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
+        fixture.journalStore.write(fixture.journal().withPhase(RecoveryPhase.REVOKING));
         fixture.r1.writesOnTo = "0/3000500";
         for (FakeNodes.Node standby : List.of(fixture.r2, fixture.r3)) {
             standby.received = "0/3000500";
@@ -198,8 +198,8 @@ class SwitchoverResumeTest {
                         "r2",
                         new QuorumRule(NEXT, "r2", new TreeSet<>(List.of("r3")), 1),
                         new Fork(1, Lsn.parse("0/3000000"), null));
-        fixture.book.write(
-                fixture.book
+        fixture.journalStore.write(
+                fixture.journalStore
                         .write(fixture.journal().withPhase(RecoveryPhase.REVOKING))
                         .withCandidate(candidate, Map.of()));
 

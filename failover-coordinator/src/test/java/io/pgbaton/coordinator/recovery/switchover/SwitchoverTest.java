@@ -34,9 +34,9 @@ class SwitchoverTest {
         assertThat(fixture.r1.fenced()).isTrue();
         assertThat(fixture.r3.files.get("primary_conninfo")).contains("r2.invalid");
         assertThat(fixture.told()).hasAtLeastOneElementOfType(RecoveryCompleted.class);
-        assertThat(fixture.book.requests().switchover().orElseThrow().state())
+        assertThat(fixture.journalStore.requests().switchover().orElseThrow().state())
                 .isEqualTo(SwitchoverRequest.State.RUNNING);
-        assertThat(fixture.book.requests().hold()).isEmpty();
+        assertThat(fixture.journalStore.requests().hold()).isEmpty();
     }
 
     @Test
@@ -80,7 +80,7 @@ class SwitchoverTest {
 
         // Then
         assertThat(why(outcome)).contains("is still running: pid 42, user app");
-        assertThat(fixture.book.epochs()).noneMatch(record -> record.epoch().equals(NEXT));
+        assertThat(fixture.journalStore.epochs()).noneMatch(record -> record.epoch().equals(NEXT));
     }
 
     @Test
@@ -94,6 +94,6 @@ class SwitchoverTest {
 
         // Then
         assertThat(why(outcome)).contains("refused");
-        assertThat(fixture.book.epochs()).noneMatch(record -> record.epoch().equals(NEXT));
+        assertThat(fixture.journalStore.epochs()).noneMatch(record -> record.epoch().equals(NEXT));
     }
 }

@@ -46,7 +46,7 @@ final class ApplicationPools {
     private static final Duration SEARCH = Duration.ofMinutes(1);
 
     /** The maximum number of pools to report, which limits the size of an observation. */
-    private static final int MOST = 200;
+    private static final int MAX_POOLS = 200;
 
     private record Name(String database, String user) {}
 
@@ -120,7 +120,7 @@ final class ApplicationPools {
      */
     boolean shouldPollAgain(Rows shown, Instant now) {
         boolean suspect = false;
-        for (int row = 0; row < shown.size() && shown.size() <= MOST; row++) {
+        for (int row = 0; row < shown.size() && shown.size() <= MAX_POOLS; row++) {
             Pool pool = pools.get(name(shown, row));
             if (pool == null || isServed(shown, row)) {
                 continue;
@@ -169,7 +169,7 @@ final class ApplicationPools {
                         pool ->
                                 recent.test(pool.getValue())
                                         || !inUse.contains(pool.getKey().database()))
-                .limit(MOST)
+                .limit(MAX_POOLS)
                 .map(
                         pool ->
                                 new PoolObserved.Client(

@@ -28,7 +28,7 @@ public final class PgpoolObserver implements PoolObserver {
      * The time limit for a PCP session. pgpool contacts every node before it responds, and waits
      * for those that are down.
      */
-    private static final Duration ANSWER = Duration.ofSeconds(6);
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(6);
 
     private final NodeAddress pcp;
     private final Role user;
@@ -59,7 +59,7 @@ public final class PgpoolObserver implements PoolObserver {
 
     @Override
     public PoolObserved check(String cluster, String vantage) {
-        try (Pcp talk = Pcp.open(pcp, user, ANSWER)) {
+        try (Pcp talk = Pcp.open(pcp, user, SESSION_TIMEOUT)) {
             return seen(cluster, vantage, talk.settings(), talk.primary());
         } catch (PcpFailure e) {
             return observed(

@@ -33,14 +33,14 @@ public final class HeartbeatWriter implements AutoCloseable {
      * The heartbeat's {@code lock_timeout}. Another session's lock on the table must not be
      * mistaken for a primary that cannot commit.
      */
-    private static final Duration LOCK_PATIENCE = Duration.ofSeconds(1);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(1);
 
     private static final String LOCKED = "55P03";
     private static final String DISK_FULL = "53100";
 
     private static final String SETTINGS =
             "select set_config('lock_timeout', '"
-                    + LOCK_PATIENCE.toMillis()
+                    + LOCK_TIMEOUT.toMillis()
                     + "ms', false), set_config('work_mem', '64kB', false)"
                     // Ignore temporary tablespaces: a separate disk for them can be full without
                     // blocking any write.
@@ -57,7 +57,7 @@ public final class HeartbeatWriter implements AutoCloseable {
 
     private static final String ANY_LEFTOVER = "select count(*) > 0 " + LEFTOVERS;
 
-    private static final String ROOM =
+    private static final String SPACE_TEST =
             """
             with room as materialized \
             (select repeat(md5(i::text), 128) as filler from generate_series(1, 256) i) \
@@ -119,7 +119,7 @@ public final class HeartbeatWriter implements AutoCloseable {
 
     private HeartbeatResult room(Session open) throws NodeException {
         try {
-            open.query(ROOM, timeout);
+            open.query(SPACE_TEST, timeout);
         } catch (NodeException e) {
             if (DISK_FULL.equals(e.sqlState())) {
                 throw e;

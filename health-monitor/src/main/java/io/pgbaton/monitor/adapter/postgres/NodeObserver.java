@@ -38,7 +38,7 @@ public final class NodeObserver implements AutoCloseable {
     private final Limits limits;
     private final Clock clock;
     private final Background background;
-    private final Runnable onNews;
+    private final Runnable onChange;
 
     private final List<ProbeAttempt> pending = new ArrayList<>();
     private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
@@ -77,8 +77,8 @@ public final class NodeObserver implements AutoCloseable {
     /**
      * Creates an observer without connecting.
      *
-     * @param onNews called when the connection breaks or a late result arrives between two probes;
-     *     must not block
+     * @param onChange called when the connection breaks or a late result arrives between two
+     *     probes; must not block
      */
     public NodeObserver(
             NodeDialer dialer,
@@ -87,14 +87,14 @@ public final class NodeObserver implements AutoCloseable {
             Limits limits,
             Clock clock,
             Background background,
-            Runnable onNews) {
+            Runnable onChange) {
         this.dialer = dialer;
         this.address = address;
         this.login = login;
         this.limits = limits;
         this.clock = clock;
         this.background = background;
-        this.onNews = onNews;
+        this.onChange = onChange;
     }
 
     /** What a probe does. */
@@ -128,7 +128,7 @@ public final class NodeObserver implements AutoCloseable {
             probing = false;
             ProbeConnection now = kept;
             if (now != null && !now.session().isOpen()) {
-                onNews.run();
+                onChange.run();
             }
         }
     }
@@ -201,7 +201,7 @@ public final class NodeObserver implements AutoCloseable {
         boolean awaited = probing;
         ended.add(end);
         if (!awaited && !end.isSilent()) {
-            onNews.run();
+            onChange.run();
         }
     }
 
@@ -212,7 +212,7 @@ public final class NodeObserver implements AutoCloseable {
                 .onClosed(
                         () -> {
                             if (kept == fresh && !probing) {
-                                onNews.run();
+                                onChange.run();
                             }
                         });
         return fresh;

@@ -32,7 +32,7 @@ final class NodeStateReader {
             @Nullable String promised,
             NodeState.@Nullable LogicalDecoding logicalDecoding,
             Readable readable) {
-        static final Slow UNKNOWN = new Slow("", List.of(), null, null, Readable.LEAST);
+        static final Slow UNKNOWN = new Slow("", List.of(), null, null, Readable.NOTHING);
     }
 
     /** Returns the slowly changing values from the result of a full probe. */

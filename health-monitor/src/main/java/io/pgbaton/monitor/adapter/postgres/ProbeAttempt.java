@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProbeAttempt {
 
-    private static final int DIALS = 3;
+    private static final int MAX_CONNECTS = 3;
 
     /** The timeout on an established connection, which its replacement normally ends earlier. */
     private static final Duration ESTABLISHED_LIMIT = Duration.ofHours(1);
@@ -62,7 +62,7 @@ final class ProbeAttempt {
                 if (e.kind() != Kind.SQL) {
                     abort();
                 }
-                if (e.kind() != Kind.BROKEN || dial == DIALS || abandoned) {
+                if (e.kind() != Kind.BROKEN || dial == MAX_CONNECTS || abandoned) {
                     return ProbeResult.of(e);
                 }
                 recordProgress();

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** A session on which a node is probed. Used by one thread at a time. */
 final class ProbeConnection {
 
-    private static final long FULL_EACH = Duration.ofSeconds(1).toNanos();
+    private static final long FULL_PROBE_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** The same interval once the server has not reloaded its configuration for this long. */
-    private static final long FULL_AT_REST = Duration.ofSeconds(10).toNanos();
+    private static final long IDLE_FULL_PROBE_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final Session session;
     private final Clock clock;
@@ -77,8 +77,8 @@ final class ProbeConnection {
                             slow.pendingRestart(),
                             null,
                             null,
-                            Readable.LEAST);
-            nextFull = Math.min(nextFull, lastFull + FULL_EACH);
+                            Readable.NOTHING);
+            nextFull = Math.min(nextFull, lastFull + FULL_PROBE_NANOS);
             onProgress.run();
             return askOnce(timeout, onProgress);
         }
@@ -99,14 +99,20 @@ final class ProbeConnection {
         String nowLoaded = NodeStateReader.configurationLoadTime(rows);
         if (nowLoaded == null || !nowLoaded.equals(loaded)) {
             loaded = nowLoaded;
-            settledAt = began + FULL_AT_REST;
-            nextFull = Math.min(nextFull, lastFull + FULL_EACH);
+            settledAt = began + IDLE_FULL_PROBE_NANOS;
+            nextFull = Math.min(nextFull, lastFull + FULL_PROBE_NANOS);
         }
         if (full) {
             lastFull = began;
             slow = NodeStateReader.slowValues(rows);
             boolean gained = !slow.readable().equals(readable);
-            nextFull = gained ? 0 : clock.nanos() + (began < settledAt ? FULL_EACH : FULL_AT_REST);
+            nextFull =
+                    gained
+                            ? 0
+                            : clock.nanos()
+                                    + (began < settledAt
+                                            ? FULL_PROBE_NANOS
+                                            : IDLE_FULL_PROBE_NANOS);
         }
         return new ProbeResult.Answered(
                 NodeStateReader.state(rows, slow, clock.now()),

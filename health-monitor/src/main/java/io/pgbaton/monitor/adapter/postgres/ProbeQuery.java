@@ -115,6 +115,6 @@ final class ProbeQuery {
      * @param heartbeats whether the table {@code pgbaton.heartbeat} is readable
      */
     record Readable(boolean promised, boolean heartbeats) {
-        static final Readable LEAST = new Readable(false, false);
+        static final Readable NOTHING = new Readable(false, false);
     }
 }

@@ -80,13 +80,13 @@ class PgBouncerObserverTest {
     @CsvSource(
             delimiter = '|',
             value = {"0 | * | false", "2 | * | true", "2 | 10.0.0.21,10.0.0.32 | false"})
-    void shouldReportOtherProcessesAtTheSameAddress(int peer, String addresses, boolean told) {
+    void shouldReportOtherProcessesAtTheSameAddress(int peer, String addresses, boolean reported) {
         // When
         PoolObserved seen = observer("10.0.0.21", new Console(peer, addresses)).check("c", "a");
 
         // Then
         assertThat(String.valueOf(seen.remarks()).contains("other PgBouncer processes"))
-                .isEqualTo(told);
+                .isEqualTo(reported);
     }
 
     /**
@@ -95,7 +95,7 @@ class PgBouncerObserverTest {
     @ParameterizedTest
     @CsvSource({"1, 0, 7, true", "1, 1, 7, false", "1, 0, 1, false", "0, 0, 0, false"})
     void shouldReportWaitingClientsWhileThereIsNoServerConnection(
-            int waiting, int servers, int seconds, boolean told) {
+            int waiting, int servers, int seconds, boolean reported) {
         // Given
         Console console = new Console(0, "*");
         console.pool = "orders app %d %d %d".formatted(waiting, servers, seconds);
@@ -104,7 +104,7 @@ class PgBouncerObserverTest {
         PoolObserved.Logins logins = observer("10.0.0.21", console).check("c", "a").logins();
 
         // Then
-        assertThat(logins != null).isEqualTo(told);
+        assertThat(logins != null).isEqualTo(reported);
         if (logins != null) {
             assertThat(logins.ageMillis()).isEqualTo(7000);
             assertThat(logins.detail())

@@ -37,8 +37,8 @@ public final class ClockAgent implements ClassFileTransformer {
     private ClockAgent() {}
 
     /** Creates the agent's jar if it does not exist, and returns its path. */
-    static Path jar(Path folder) {
-        Path jar = folder.resolve("clock-agent.jar");
+    static Path jar(Path directory) {
+        Path jar = directory.resolve("clock-agent.jar");
         if (Files.exists(jar)) {
             return jar;
         }

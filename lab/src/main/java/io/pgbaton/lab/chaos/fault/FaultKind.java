@@ -143,8 +143,8 @@ public enum FaultKind {
     }
 
     /** Returns whether this fault targets the given component. */
-    boolean hits(FaultTarget part) {
-        return targets.contains(part);
+    boolean hits(FaultTarget target) {
+        return targets.contains(target);
     }
 
     /** Returns whether both kinds can be active at the same time. */

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /** Faults that cut or slow down the network between hosts. */
 final class LinkFaults {
-    private static final int LEAST_MS = 30;
-    private static final int MOST_MS = 150;
+    private static final int MIN_MS = 30;
+    private static final int MAX_MS = 150;
     private static final String END_STREAM =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_wal_receiver;\n";
 
@@ -31,7 +31,7 @@ final class LinkFaults {
     static Fault slow(PlannedFault planned, ClusterRoles roles) {
         Lab lab = roles.lab();
         PostgresServer primary = lab.node(roles.primary());
-        Duration delay = Duration.ofMillis(LEAST_MS + planned.oneOf(MOST_MS - LEAST_MS + 1));
+        Duration delay = Duration.ofMillis(MIN_MS + planned.oneOf(MAX_MS - MIN_MS + 1));
         Distance distance = lab.distance();
         distance.open(delay);
         List<String> standbys = roles.standbys();

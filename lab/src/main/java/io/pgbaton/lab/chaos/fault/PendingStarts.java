@@ -19,10 +19,10 @@ public final class PendingStarts {
     private final Map<FaultTarget, List<Future<?>>> starting = new EnumMap<>(FaultTarget.class);
 
     /** Starts a service in the background. */
-    void begin(FaultTarget part, Runnable start) {
+    void begin(FaultTarget target, Runnable start) {
         FutureTask<?> task = new FutureTask<>(start, null);
         synchronized (this) {
-            starting.computeIfAbsent(part, p -> new ArrayList<>()).add(task);
+            starting.computeIfAbsent(target, p -> new ArrayList<>()).add(task);
         }
         Thread.ofPlatform().daemon().name("pending-start").start(task);
     }
@@ -33,9 +33,9 @@ public final class PendingStarts {
      * @throws LabFailure if one fails to start
      */
     public void await(Collection<PlannedFault> faults) {
-        for (FaultTarget part : FaultTarget.values()) {
-            if (faults.stream().anyMatch(fault -> fault.kind().hits(part))) {
-                await(part);
+        for (FaultTarget target : FaultTarget.values()) {
+            if (faults.stream().anyMatch(fault -> fault.kind().hits(target))) {
+                await(target);
             }
         }
     }
@@ -46,15 +46,15 @@ public final class PendingStarts {
      * @throws LabFailure if one fails to start
      */
     public void awaitAll() {
-        for (FaultTarget part : FaultTarget.values()) {
-            await(part);
+        for (FaultTarget target : FaultTarget.values()) {
+            await(target);
         }
     }
 
-    private void await(FaultTarget part) {
+    private void await(FaultTarget target) {
         List<Future<?>> waited;
         synchronized (this) {
-            waited = starting.remove(part);
+            waited = starting.remove(target);
         }
         if (waited != null) {
             waited.forEach(PendingStarts::join);
@@ -66,8 +66,8 @@ public final class PendingStarts {
         try {
             task.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException told
-                    ? told
+            throw e.getCause() instanceof RuntimeException reported
+                    ? reported
                     : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

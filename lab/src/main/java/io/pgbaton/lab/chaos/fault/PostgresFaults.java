@@ -23,7 +23,7 @@ final class PostgresFaults {
      * The bytes left free on a full disk: too few to extend a table, but enough for files other
      * than data.
      */
-    private static final long ROOM_AT_REST = 8 << 10;
+    private static final long FREE_BYTES_WHEN_FULL = 8 << 10;
 
     private static final int SEGMENTS = 4;
     private static final Duration ENDING = Duration.ofSeconds(30);
@@ -82,7 +82,7 @@ final class PostgresFaults {
                 primary.name() + (deadly ? ", no space for WAL" : ", no space for data"),
                 List.of(primary.name()),
                 () -> {
-                    disk.fill(deadly ? 0 : ROOM_AT_REST);
+                    disk.fill(deadly ? 0 : FREE_BYTES_WHEN_FULL);
                     if (deadly) {
                         switchSegments(primary);
                     }

@@ -81,13 +81,13 @@ final class ServiceFaults {
      * Returns a fault that kills hosts. The first host restarts in the background and may not be
      * ready for the next round; the others are.
      */
-    private static Fault kill(ClusterRoles roles, FaultTarget part, List<String> hosts) {
+    private static Fault kill(ClusterRoles roles, FaultTarget target, List<String> hosts) {
         Lab lab = roles.lab();
         return Fault.of(
                 String.join(", ", hosts),
                 () -> hosts.forEach(lab::kill),
                 () -> {
-                    roles.pendingStarts().begin(part, () -> lab.start(hosts.getFirst()));
+                    roles.pendingStarts().begin(target, () -> lab.start(hosts.getFirst()));
                     hosts.stream().skip(1).forEach(lab::start);
                 });
     }

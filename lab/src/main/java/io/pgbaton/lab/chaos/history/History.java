@@ -63,21 +63,21 @@ public final class History implements AutoCloseable {
     }
 
     /** Records that an append was acknowledged. */
-    public synchronized void appended(long id, AnsweringServer place) {
+    public synchronized void appended(long id, AnsweringServer server) {
         if (pending.remove(id) instanceof Append asked) {
-            Append append = asked.ended(now(), Ending.OK, place);
+            Append append = asked.ended(now(), Ending.OK, server);
             over.add(append);
-            write(answer(append, place));
+            write(answer(append, server));
         }
     }
 
     /** Records the result of a read: the elements of each requested list, in order. */
     public synchronized void answered(
-            long id, AnsweringServer place, Map<Integer, List<Long>> seen) {
+            long id, AnsweringServer server, Map<Integer, List<Long>> seen) {
         if (pending.remove(id) instanceof Read asked) {
-            Read read = asked.ended(now(), Ending.OK, place).with(seen);
+            Read read = asked.ended(now(), Ending.OK, server).with(seen);
             over.add(read);
-            ObjectNode line = answer(read, place);
+            ObjectNode line = answer(read, server);
             ObjectNode values = line.putObject("seen");
             seen.forEach(
                     (list, elements) -> {
@@ -139,8 +139,8 @@ public final class History implements AutoCloseable {
         return operation.id();
     }
 
-    private static ObjectNode answer(Operation operation, AnsweringServer place) {
-        return end(operation).put("node", place.node()).put("timeline", place.timeline());
+    private static ObjectNode answer(Operation operation, AnsweringServer server) {
+        return end(operation).put("node", server.node()).put("timeline", server.timeline());
     }
 
     private static ObjectNode end(Operation operation) {

@@ -48,8 +48,8 @@ final class ReadCheck {
     }
 
     private static int timeline(Operation operation) {
-        AnsweringServer place = operation.place();
-        return place == null ? 0 : place.timeline();
+        AnsweringServer server = operation.place();
+        return server == null ? 0 : server.timeline();
     }
 
     private static Optional<Violation> vanished(

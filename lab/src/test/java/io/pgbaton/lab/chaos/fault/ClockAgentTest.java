@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the clock agent by attaching it to a JVM that is already running, like a service. */
 class ClockAgentTest {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Process clock;
 
@@ -45,7 +45,7 @@ class ClockAgentTest {
         assertThat(told()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));
 
         // When
-        ClockStep.set(clock.pid(), ClockAgent.jar(folder), Duration.ofHours(-1));
+        ClockStep.set(clock.pid(), ClockAgent.jar(directory), Duration.ofHours(-1));
 
         // Then
         assertThat(told())
@@ -53,7 +53,7 @@ class ClockAgentTest {
                         Instant.now().minus(Duration.ofHours(1)), within(10, ChronoUnit.MINUTES));
 
         // When
-        ClockStep.set(clock.pid(), ClockAgent.jar(folder), Duration.ZERO);
+        ClockStep.set(clock.pid(), ClockAgent.jar(directory), Duration.ZERO);
 
         // Then
         assertThat(told()).isCloseTo(Instant.now(), within(10, ChronoUnit.MINUTES));

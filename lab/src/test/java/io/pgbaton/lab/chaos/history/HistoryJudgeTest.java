@@ -286,16 +286,16 @@ class HistoryJudgeTest {
     }
 
     private static Append at(
-            AnsweringServer place, long id, long invoked, long ended, Integer... lists) {
-        return new Append(id, 1, Route.POOL, invoked, ended, Ending.OK, place, List.of(lists));
+            AnsweringServer server, long id, long invoked, long ended, Integer... lists) {
+        return new Append(id, 1, Route.POOL, invoked, ended, Ending.OK, server, List.of(lists));
     }
 
     private static Read read(
             long id,
             long invoked,
             Route route,
-            AnsweringServer place,
+            AnsweringServer server,
             Map<Integer, List<Long>> seen) {
-        return new Read(id, 2, route, invoked, invoked + 5, Ending.OK, place, seen);
+        return new Read(id, 2, route, invoked, invoked + 5, Ending.OK, server, seen);
     }
 }

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryTest {
     private static final AnsweringServer PRIMARY = new AnsweringServer("127.0.0.11", 1, 17);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void shouldRecordEachOperationAndItsOutcome() {
-        try (History history = new History(folder.resolve("history.gz"))) {
+        try (History history = new History(directory.resolve("history.gz"))) {
             // Given
             long acknowledged = history.append(1, Route.POOL, List.of(4, 5));
             long broken = history.append(2, Route.DIRECT, List.of(4));
@@ -67,7 +67,7 @@ class HistoryTest {
     @Test
     void shouldWriteALineForEachStep() throws IOException {
         // Given
-        Path file = folder.resolve("history.gz");
+        Path file = directory.resolve("history.gz");
         try (History history = new History(file)) {
             // When
             history.note("host-kill pg1");

@@ -31,13 +31,13 @@ final class ValidHistory {
             if (random.nextInt(40) == 0) {
                 timeline++;
             }
-            AnsweringServer place = new AnsweringServer("127.0.0.1" + timeline % 3, timeline, 17);
+            AnsweringServer server = new AnsweringServer("127.0.0.1" + timeline % 3, timeline, 17);
             Route route = random.nextBoolean() ? Route.POOL : Route.DIRECT;
             List<Integer> lists = some(random);
             if (random.nextInt(3) == 0) {
                 Map<Integer, List<Long>> seen = new HashMap<>();
                 lists.forEach(list -> seen.put(list, List.copyOf(list(list))));
-                operations.add(new Read(id, 1, route, invoked, ended, Ending.OK, place, seen));
+                operations.add(new Read(id, 1, route, invoked, ended, Ending.OK, server, seen));
                 continue;
             }
             Ending ending = ending(random);
@@ -53,7 +53,7 @@ final class ValidHistory {
                             invoked,
                             ending == Ending.INFO ? Long.MAX_VALUE : ended,
                             ending,
-                            ending == Ending.OK ? place : null,
+                            ending == Ending.OK ? server : null,
                             lists));
         }
     }

@@ -25,8 +25,8 @@ public final class ArchivedWal {
     /** Selects the segments of an archive that belong to a timeline history. */
     public static ArchivedWal of(ArchiveListing archive, SegmentNames names) {
         SegmentSet segments = archive.segments();
-        long last = lastBefore(segments, names, names.line().timeline(), new Lsn(-1));
-        for (TimelineHistory.Switch left : names.line().switches()) {
+        long last = lastBefore(segments, names, names.history().timeline(), new Lsn(-1));
+        for (TimelineHistory.Switch left : names.history().switches()) {
             last = Math.max(last, lastBefore(segments, names, left.timeline(), left.at()));
         }
         return new ArchivedWal(segments, names, last);

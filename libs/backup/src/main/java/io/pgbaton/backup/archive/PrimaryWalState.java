@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The primary's own report of its WAL, which determines what the repository must contain.
  *
- * @param line the primary's timeline and its history
+ * @param history the primary's timeline and its history
  * @param segmentSize the WAL segment size in bytes
  * @param sent the last segment that the primary reports as archived, or null if there is none yet
  * @param tablespaces the names of the tablespaces outside the data directory, by OID
  */
 public record PrimaryWalState(
-        TimelineHistory line,
+        TimelineHistory history,
         long segmentSize,
         @Nullable String sent,
         SortedMap<String, String> tablespaces) {
@@ -62,7 +62,7 @@ public record PrimaryWalState(
 
     /** Returns the names of the segments in the primary's timeline history. */
     public SegmentNames segmentNames() {
-        return new SegmentNames(line, segmentSize);
+        return new SegmentNames(history, segmentSize);
     }
 
     private static SortedMap<String, String> tablespaces(@Nullable String lines) {

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * that history.
  *
  * @param backups all backups, oldest first
- * @param log the archived WAL of the current timeline history
+ * @param wal the archived WAL of the current timeline history
  * @param sent the last segment that the primary reports as archived, or null if there is none yet
  */
-public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable String sent) {
+public record Repository(List<TakenBackup> backups, ArchivedWal wal, @Nullable String sent) {
 
     /** Lists the backups and WAL segments in a repository. */
     public static Repository read(BackupTool tool, PrimaryWalState primary) {
@@ -32,8 +32,8 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
 
     /** Returns the usable backups, oldest first. */
     public List<TakenBackup> usable() {
-        return inHistory(backups, log.names().line())
-                .filter(backup -> log.missing(backup.start(), backup.end()).isEmpty())
+        return inHistory(backups, wal.names().history())
+                .filter(backup -> wal.missing(backup.start(), backup.end()).isEmpty())
                 .toList();
     }
 
@@ -41,14 +41,15 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
      * Returns the WAL position at which a recovery to the present would start, or the highest
      * position if there is no backup for that.
      */
-    public static Lsn startOfRecovery(List<TakenBackup> backups, TimelineHistory line) {
-        return inHistory(backups, line)
+    public static Lsn startOfRecovery(List<TakenBackup> backups, TimelineHistory history) {
+        return inHistory(backups, history)
                 .reduce((older, newer) -> newer)
                 .map(TakenBackup::start)
                 .orElse(new Lsn(-1));
     }
 
-    private static Stream<TakenBackup> inHistory(List<TakenBackup> backups, TimelineHistory line) {
+    private static Stream<TakenBackup> inHistory(
+            List<TakenBackup> backups, TimelineHistory history) {
         BackupChains chains = new BackupChains(backups);
         return backups.stream()
                 .filter(chains::isIntact)
@@ -57,7 +58,7 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
                                 chains.chainOf(backup).stream()
                                         .allMatch(
                                                 needed ->
-                                                        line.includesPosition(
+                                                        history.includesPosition(
                                                                 needed.timeline(), needed.end())));
     }
 
@@ -101,6 +102,6 @@ public record Repository(List<TakenBackup> backups, ArchivedWal log, @Nullable S
         if (usable.isEmpty() || sent == null) {
             return Optional.empty();
         }
-        return log.missing(usable.getLast().start(), sent);
+        return wal.missing(usable.getLast().start(), sent);
     }
 }

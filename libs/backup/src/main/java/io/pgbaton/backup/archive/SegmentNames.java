@@ -11,7 +11,7 @@ import java.util.HexFormat;
  *
  * @param segmentSize the WAL segment size in bytes
  */
-public record SegmentNames(TimelineHistory line, long segmentSize) {
+public record SegmentNames(TimelineHistory history, long segmentSize) {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
     private static final long HIGH_PART = 1L << 32;
@@ -24,12 +24,12 @@ public record SegmentNames(TimelineHistory line, long segmentSize) {
      * started by then.
      */
     public String name(long number) {
-        for (TimelineHistory.Switch left : line.switches()) {
+        for (TimelineHistory.Switch left : history.switches()) {
             if (number < number(left.at())) {
                 return name(left.timeline(), number);
             }
         }
-        return name(line.timeline(), number);
+        return name(history.timeline(), number);
     }
 
     String name(int timeline, long number) {

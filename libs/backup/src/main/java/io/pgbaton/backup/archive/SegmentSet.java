@@ -16,7 +16,7 @@ public final class SegmentSet {
     private static final int LENGTH = 24;
 
     /** The last part of a name is below this number, because a segment has at least 1 MB. */
-    private static final int MOST_PER_PREFIX = 4096;
+    private static final int MAX_PER_PREFIX = 4096;
 
     /** The last parts of the names, by their first 16 digits. */
     private final NavigableMap<String, BitSet> byPrefix = new TreeMap<>();
@@ -24,7 +24,7 @@ public final class SegmentSet {
     /** Adds a name, unless PostgreSQL cannot have generated it. */
     public void add(String segment) {
         int low = low(segment);
-        if (low >= 0 && low < MOST_PER_PREFIX) {
+        if (low >= 0 && low < MAX_PER_PREFIX) {
             byPrefix.computeIfAbsent(segment.substring(0, PREFIX), _ -> new BitSet()).set(low);
         }
     }
@@ -43,7 +43,7 @@ public final class SegmentSet {
             int low =
                     entry.getValue()
                             .previousSetBit(
-                                    entry.getKey().equals(prefix) ? low(segment) : MOST_PER_PREFIX);
+                                    entry.getKey().equals(prefix) ? low(segment) : MAX_PER_PREFIX);
             if (low >= 0) {
                 return Optional.of("%s%08X".formatted(entry.getKey(), low));
             }

@@ -26,9 +26,9 @@ public final class CopyOwner {
     }
 
     /** Returns a command line that runs the given command as the copy's owner. */
-    public static List<String> commandLine(List<String> words) {
+    public static List<String> commandLine(List<String> command) {
         if (!isRoot()) {
-            return words;
+            return command;
         }
         List<String> all =
                 new ArrayList<>(
@@ -38,7 +38,7 @@ public final class CopyOwner {
                                 "--regid=" + NAME,
                                 "--init-groups",
                                 "--"));
-        all.addAll(words);
+        all.addAll(command);
         return all;
     }
 
@@ -48,21 +48,21 @@ public final class CopyOwner {
      *
      * @throws BackupException if the directory cannot be created
      */
-    public static Path createPrivateDirectory(Path folder) {
+    public static Path createPrivateDirectory(Path directory) {
         try {
-            Path parent = folder.getParent();
+            Path parent = directory.getParent();
             if (parent != null) {
                 Files.createDirectories(parent);
             }
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectory(folder);
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectory(directory);
             }
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            chown(folder);
-            return folder;
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            chown(directory);
+            return directory;
         } catch (IOException e) {
             throw new BackupException(
-                    "cannot create directory " + folder + ": " + e.getMessage(), e);
+                    "cannot create directory " + directory + ": " + e.getMessage(), e);
         }
     }
 

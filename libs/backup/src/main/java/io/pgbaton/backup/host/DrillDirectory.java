@@ -31,19 +31,19 @@ public final class DrillDirectory implements AutoCloseable {
     private static final String MARK = "pgbaton-drill";
 
     /** The maximum length of a path in bytes (limits.h). */
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH = 4096;
 
     /**
      * The directories that this process is using. Their marker files must not be opened again,
      * because closing a file releases all of the process's locks on it (fcntl(2)).
      */
-    private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
 
-    private final Path folder;
+    private final Path directory;
     private final FileChannel mark;
 
-    private DrillDirectory(Path folder, FileChannel mark) {
-        this.folder = folder;
+    private DrillDirectory(Path directory, FileChannel mark) {
+        this.directory = directory;
         this.mark = mark;
     }
 
@@ -57,16 +57,17 @@ public final class DrillDirectory implements AutoCloseable {
             // Resolve symbolic links: an isolated copy can write only to the real path.
             Path real = Files.createDirectories(parent).toRealPath();
             deleteAbandoned(real);
-            Path folder = CopyOwner.createPrivateDirectory(Files.createTempDirectory(real, PREFIX));
-            OWN.add(folder);
-            Path unlocked = folder.resolve(MARK + ".new");
+            Path directory =
+                    CopyOwner.createPrivateDirectory(Files.createTempDirectory(real, PREFIX));
+            IN_USE.add(directory);
+            Path unlocked = directory.resolve(MARK + ".new");
             FileChannel mark =
                     FileChannel.open(
                             unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             mark.lock();
-            mark.write(ByteBuffer.wrap(folder.toString().getBytes(StandardCharsets.UTF_8)));
-            Files.move(unlocked, folder.resolve(MARK), StandardCopyOption.ATOMIC_MOVE);
-            return new DrillDirectory(folder, mark);
+            mark.write(ByteBuffer.wrap(directory.toString().getBytes(StandardCharsets.UTF_8)));
+            Files.move(unlocked, directory.resolve(MARK), StandardCopyOption.ATOMIC_MOVE);
+            return new DrillDirectory(directory, mark);
         } catch (IOException e) {
             throw new BackupException(
                     "cannot create a directory for the restore drill in "
@@ -79,13 +80,15 @@ public final class DrillDirectory implements AutoCloseable {
 
     private static void deleteAbandoned(Path parent) throws IOException {
         List<Path> marks;
-        try (Stream<Path> folders = Files.list(parent)) {
+        try (Stream<Path> directories = Files.list(parent)) {
             marks =
-                    folders.filter(
-                                    folder ->
-                                            String.valueOf(folder.getFileName()).startsWith(PREFIX)
-                                                    && !OWN.contains(folder))
-                            .map(folder -> folder.resolve(MARK))
+                    directories
+                            .filter(
+                                    directory ->
+                                            String.valueOf(directory.getFileName())
+                                                            .startsWith(PREFIX)
+                                                    && !IN_USE.contains(directory))
+                            .map(directory -> directory.resolve(MARK))
                             .toList();
         }
         for (Path path : marks) {
@@ -93,15 +96,15 @@ public final class DrillDirectory implements AutoCloseable {
                             FileChannel.open(
                                     path, StandardOpenOption.READ, StandardOpenOption.WRITE);
                     FileLock lock = mark.tryLock()) {
-                Path folder = path.resolveSibling("");
+                Path directory = path.resolveSibling("");
                 String place =
                         new String(
-                                Channels.newInputStream(mark).readNBytes(LONGEST),
+                                Channels.newInputStream(mark).readNBytes(MAX_LENGTH),
                                 StandardCharsets.UTF_8);
                 // Earlier versions wrote an empty marker file. The marker file of a copied
                 // directory names another path.
-                if (lock != null && List.of("", folder.toString()).contains(place)) {
-                    remove(folder);
+                if (lock != null && List.of("", directory.toString()).contains(place)) {
+                    remove(directory);
                 }
             } catch (NoSuchFileException | AccessDeniedException e) {
                 // Not a drill directory of ours, or one that is still in use.
@@ -111,31 +114,31 @@ public final class DrillDirectory implements AutoCloseable {
 
     /** Returns the path of the copy's data directory. */
     public Path data() {
-        return folder.resolve("data");
+        return directory.resolve("data");
     }
 
     @Override
     public void close() {
         try (mark) {
-            remove(folder);
-            OWN.remove(folder);
+            remove(directory);
+            IN_USE.remove(directory);
         } catch (IOException e) {
-            throw new BackupException("cannot close " + folder + ": " + e.getMessage(), e);
+            throw new BackupException("cannot close " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private static void remove(Path folder) {
+    private static void remove(Path directory) {
         boolean interrupted = Thread.interrupted();
         Program.Result ended =
                 Program.runAsCurrentUser(
-                        List.of("rm", "-rf", "--one-file-system", folder.toString()));
+                        List.of("rm", "-rf", "--one-file-system", directory.toString()));
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        if (Files.exists(folder)) {
+        if (Files.exists(directory)) {
             throw new BackupException(
                     "cannot remove "
-                            + folder
+                            + directory
                             + ": "
                             + ended.output().strip()
                             + "; remove it manually");

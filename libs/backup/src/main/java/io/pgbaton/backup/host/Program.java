@@ -24,10 +24,10 @@ public final class Program {
     /** The time that a terminated program has to clean up. */
     public static final Duration TERMINATION_GRACE = Duration.ofSeconds(5);
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     /** The maximum size in bytes of the output that is kept in memory. */
-    private static final int MOST = 64 << 20;
+    private static final int MAX_OUTPUT_BYTES = 64 << 20;
 
     private Program() {}
 
@@ -53,7 +53,7 @@ public final class Program {
     public record Limit(Duration time, boolean idle) {
 
         /** The timeout for a short command. */
-        public static final Limit ANSWER = new Limit(Duration.ofMinutes(5), false);
+        public static final Limit SHORT = new Limit(Duration.ofMinutes(5), false);
 
         /** The idle timeout for reading a single file of any size. */
         public static final Limit FILE = new Limit(Duration.ofMinutes(5), true);
@@ -70,16 +70,16 @@ public final class Program {
      *
      * @throws BackupException if the program cannot be started, times out, or is interrupted
      */
-    public static Result run(List<String> words) {
-        return run(words, Map.of(), Limit.ANSWER);
+    public static Result run(List<String> command) {
+        return run(command, Map.of(), Limit.SHORT);
     }
 
     /**
      * Runs a program as the {@link CopyOwner} with additional environment variables, which other
      * users cannot read.
      */
-    public static Result run(List<String> words, Map<String, String> environment, Limit limit) {
-        return stream(words, environment, limit, Program::readAll);
+    public static Result run(List<String> command, Map<String, String> environment, Limit limit) {
+        return stream(command, environment, limit, Program::readAll);
     }
 
     /** Consumes a program's output while the program runs. */
@@ -93,32 +93,37 @@ public final class Program {
      * Runs a program as the {@link CopyOwner}, and passes its output to a reader on another thread.
      */
     public static Result stream(
-            List<String> words, Map<String, String> environment, Limit limit, OutputReader reader) {
-        return ended(words.getFirst(), CopyOwner.commandLine(words), environment, limit, reader);
+            List<String> command,
+            Map<String, String> environment,
+            Limit limit,
+            OutputReader reader) {
+        return ended(
+                command.getFirst(), CopyOwner.commandLine(command), environment, limit, reader);
     }
 
     /** Runs a program as the user of this process. */
-    public static Result runAsCurrentUser(List<String> words) {
-        return ended(words.getFirst(), words, Map.of(), Limit.WORK, Program::readAll);
+    public static Result runAsCurrentUser(List<String> command) {
+        return ended(command.getFirst(), command, Map.of(), Limit.WORK, Program::readAll);
     }
 
     private static Result ended(
             String name,
-            List<String> words,
+            List<String> command,
             Map<String, String> environment,
             Limit limit,
             OutputReader reader) {
-        Process process = start(words, environment);
+        Process process = start(command, environment);
         // Read the output on another thread, so that this one can react to an interrupt.
         CompletableFuture<String> output = new CompletableFuture<>();
         Thread.ofVirtual().start(() -> read(process, reader, output));
         CompletableFuture<Result> ended =
                 process.onExit()
-                        .thenCombine(output, (over, said) -> new Result(over.exitValue(), said));
+                        .thenCombine(
+                                output, (over, message) -> new Result(over.exitValue(), message));
         Idleness idleness = new Idleness(process.toHandle(), limit.idle());
         while (true) {
             try {
-                return ended.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                return ended.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
                 if (idleness.nanos() > limit.time().toNanos()) {
                     Subprocess.terminate(process, TERMINATION_GRACE);
@@ -146,12 +151,12 @@ public final class Program {
         }
     }
 
-    private static Process start(List<String> words, Map<String, String> environment) {
+    private static Process start(List<String> command, Map<String, String> environment) {
         try {
-            return withCleanEnvironment(words).withVariables(environment).start();
+            return withCleanEnvironment(command).withVariables(environment).start();
         } catch (IOException e) {
             throw new BackupException(
-                    "cannot run " + words.getFirst() + " on this host; install it", e);
+                    "cannot run " + command.getFirst() + " on this host; install it", e);
         }
     }
 
@@ -159,8 +164,8 @@ public final class Program {
      * Returns a program in the C locale, without the inherited {@code PG*} environment variables,
      * which are meant for other programs.
      */
-    public static Subprocess withCleanEnvironment(List<String> words) {
-        return new Subprocess(words)
+    public static Subprocess withCleanEnvironment(List<String> command) {
+        return new Subprocess(command)
                 .withoutVariables(name -> name.toUpperCase(Locale.ROOT).startsWith("PG"))
                 .inCLocale();
     }
@@ -176,10 +181,10 @@ public final class Program {
     }
 
     private static String readAll(InputStream output) throws IOException {
-        byte[] said = output.readNBytes(MOST + 1);
-        if (said.length > MOST) {
-            throw new IOException("it is longer than " + (MOST >> 20) + " MB");
+        byte[] message = output.readNBytes(MAX_OUTPUT_BYTES + 1);
+        if (message.length > MAX_OUTPUT_BYTES) {
+            throw new IOException("it is longer than " + (MAX_OUTPUT_BYTES >> 20) + " MB");
         }
-        return new String(said, StandardCharsets.UTF_8);
+        return new String(message, StandardCharsets.UTF_8);
     }
 }

@@ -22,7 +22,7 @@ public record RestoreDirectories(Path data) {
      * The maximum length of the data directory's path in bytes. The full path of the socket in it
      * is limited to 107 bytes (unix(7)).
      */
-    private static final int LONGEST = 88;
+    private static final int MAX_LENGTH = 88;
 
     /** The marker file that exists in the tablespace directory while a backup is being unpacked. */
     public static final String UNPACKING = "pgbaton-unpacking";
@@ -31,9 +31,9 @@ public record RestoreDirectories(Path data) {
      * A directory whose name has this prefix is not part of the enclosing data directory
      * (PostgreSQL, basebackup.c).
      */
-    private static final String BESIDE = "pgsql_tmp";
+    private static final String IGNORED_PREFIX = "pgsql_tmp";
 
-    private static final String ANOTHER = "; choose another directory";
+    private static final String CHOOSE_ANOTHER = "; choose another directory";
 
     /** Resolves a path as the kernel does, following symbolic links before each {@code ..}. */
     public static Path realPath(Path path) {
@@ -60,7 +60,7 @@ public record RestoreDirectories(Path data) {
      * @throws BackupException if they contain anything else
      */
     public boolean requireReplaceable() {
-        if (data.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST) {
+        if (data.toString().getBytes(StandardCharsets.UTF_8).length > MAX_LENGTH) {
             throw new BackupException(
                     data
                             + " is too long a path for the restored copy's Unix socket; choose a shorter one");
@@ -125,18 +125,19 @@ public record RestoreDirectories(Path data) {
                             + " contains postmaster.pid: stop the server there, remove the file if no server"
                             + " is running, or choose another directory");
         }
-        boolean beside = String.valueOf(data.getFileName()).startsWith(BESIDE);
+        boolean beside = String.valueOf(data.getFileName()).startsWith(IGNORED_PREFIX);
         for (Path above = data.getParent(); above != null && !beside; above = above.getParent()) {
             if (Files.exists(above.resolve("PG_VERSION"))) {
                 throw new BackupException(
-                        data + " is within the data directory " + above + ANOTHER);
+                        data + " is within the data directory " + above + CHOOSE_ANOTHER);
             }
         }
     }
 
-    private static void requireEmpty(Path folder) {
-        if (Files.exists(folder) && !contents(folder).isEmpty()) {
-            throw new BackupException(folder + " is not empty; choose an empty or new directory");
+    private static void requireEmpty(Path directory) {
+        if (Files.exists(directory) && !contents(directory).isEmpty()) {
+            throw new BackupException(
+                    directory + " is not empty; choose an empty or new directory");
         }
     }
 
@@ -158,7 +159,7 @@ public record RestoreDirectories(Path data) {
                         .map(RestoreDirectories::resolveLinks)
                         .toList();
         contents(tablespaces()).stream()
-                .filter(folder -> !own.contains(resolveLinks(folder)))
+                .filter(directory -> !own.contains(resolveLinks(directory)))
                 .findFirst()
                 .ifPresent(RestoreDirectories::refuse);
     }
@@ -176,12 +177,12 @@ public record RestoreDirectories(Path data) {
     private void requireOwnLinks() {
         List<Path> own =
                 Stream.of(data, tablespaces()).map(RestoreDirectories::resolveLinks).toList();
-        for (Path folder : List.of(data, tablespaces())) {
-            if (!Files.exists(folder)) {
+        for (Path directory : List.of(data, tablespaces())) {
+            if (!Files.exists(directory)) {
                 continue;
             }
-            try (Stream<Path> files = Files.walk(folder)) {
-                files.filter(file -> !file.equals(folder) && Files.isSymbolicLink(file))
+            try (Stream<Path> files = Files.walk(directory)) {
+                files.filter(file -> !file.equals(directory) && Files.isSymbolicLink(file))
                         .filter(link -> own.stream().noneMatch(resolveLinks(link)::startsWith))
                         .findFirst()
                         .ifPresent(
@@ -193,7 +194,7 @@ public record RestoreDirectories(Path data) {
                                                     + "; remove the link, or choose another directory");
                                 });
             } catch (IOException e) {
-                throw new BackupException("cannot read " + folder + ": " + e.getMessage(), e);
+                throw new BackupException("cannot read " + directory + ": " + e.getMessage(), e);
             }
         }
     }
@@ -215,11 +216,12 @@ public record RestoreDirectories(Path data) {
         }
     }
 
-    private static List<Path> contents(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> contents(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         } catch (IOException e) {
-            throw new BackupException(folder + " is not a readable directory" + ANOTHER, e);
+            throw new BackupException(
+                    directory + " is not a readable directory" + CHOOSE_ANOTHER, e);
         }
     }
 }

@@ -31,20 +31,20 @@ public final class RestoreMarkerFile {
 
     private RestoreMarkerFile() {}
 
-    static boolean in(Path folder) {
-        return Files.exists(folder.resolve(NAME));
+    static boolean in(Path directory) {
+        return Files.exists(directory.resolve(NAME));
     }
 
     /** Writes the marker file, recording the directory's current contents as part of the copy. */
-    static void write(Path folder) {
-        Path mark = folder.resolve(NAME);
+    static void write(Path directory) {
+        Path mark = directory.resolve(NAME);
         try {
-            List<String> lines = new ArrayList<>(List.of(PLACE + folder.toRealPath(), TITLE));
-            lines.addAll(names(folder));
+            List<String> lines = new ArrayList<>(List.of(PLACE + directory.toRealPath(), TITLE));
+            lines.addAll(names(directory));
             Files.write(mark, lines);
             CopyOwner.chown(mark);
         } catch (IOException e) {
-            throw new BackupException("cannot write to " + folder + ": " + e.getMessage(), e);
+            throw new BackupException("cannot write to " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -52,29 +52,29 @@ public final class RestoreMarkerFile {
      * Returns an entry of a marked directory that no restore created. Returns the directory itself
      * if it was copied or moved, together with its marker file, from another path.
      */
-    static Optional<Path> findUnknownEntry(Path folder) {
+    static Optional<Path> findUnknownEntry(Path directory) {
         try {
-            List<String> lines = Files.readAllLines(folder.resolve(NAME));
-            String here = PLACE + folder.toRealPath();
+            List<String> lines = Files.readAllLines(directory.resolve(NAME));
+            String here = PLACE + directory.toRealPath();
             if (lines.stream().anyMatch(line -> line.startsWith(PLACE) && !line.equals(here))) {
-                return Optional.of(folder);
+                return Optional.of(directory);
             }
             if (!lines.contains(TITLE)) {
                 // Written by an earlier version, which did not list the contents.
                 return Optional.empty();
             }
             Set<String> known = new HashSet<>(lines);
-            return names(folder).stream()
+            return names(directory).stream()
                     .filter(name -> !known.contains(name) && !OPENED.matcher(name).matches())
                     .findFirst()
-                    .map(folder::resolve);
+                    .map(directory::resolve);
         } catch (IOException e) {
-            throw new BackupException("cannot read " + folder + ": " + e.getMessage(), e);
+            throw new BackupException("cannot read " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> String.valueOf(file.getFileName())).sorted().toList();
         }
     }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Locates the PostgreSQL server programs of one major version on this host.
  *
- * @param folder their directory, or null if they are on the PATH
+ * @param directory their directory, or null if they are on the PATH
  */
-public record ServerPrograms(@Nullable Path folder) {
+public record ServerPrograms(@Nullable Path directory) {
 
     private static final List<String> PLACES =
             List.of("/usr/lib/postgresql/%s/bin", "/usr/pgsql-%s/bin");
@@ -41,8 +41,8 @@ public record ServerPrograms(@Nullable Path folder) {
                         + major
                         + " is not installed on this host; install it, including the server package";
         try {
-            String said = Program.run(List.of("postgres", "--version")).output();
-            if (said.matches("(?s).*\\b" + major + "(\\D.*)?")) {
+            String output = Program.run(List.of("postgres", "--version")).output();
+            if (output.matches("(?s).*\\b" + major + "(\\D.*)?")) {
                 return new ServerPrograms(null);
             }
         } catch (BackupException e) {
@@ -62,7 +62,7 @@ public record ServerPrograms(@Nullable Path folder) {
 
     /** Returns the path of a program, or only its name if it is on the PATH. */
     public String path(String program) {
-        return folder == null ? program : folder.resolve(program).toString();
+        return directory == null ? program : directory.resolve(program).toString();
     }
 
     /** Returns the WAL segment size in bytes, from the copy's control file. */

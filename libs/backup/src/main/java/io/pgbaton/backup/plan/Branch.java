@@ -46,26 +46,26 @@ record Branch(TimelineHistory line, int first, Instant began) {
     /** Returns the branch that ends with a timeline of the repository. */
     static Branch endingWith(int last, RepositoryContents contents) {
         String text = contents.history(last).orElse("");
-        TimelineHistory line = parse(last, text);
+        TimelineHistory history = parse(last, text);
         NavigableSet<Integer> timelines = contents.timelines();
         int first = last;
-        for (TimelineHistory.Switch left : line.switches().reversed()) {
+        for (TimelineHistory.Switch left : history.switches().reversed()) {
             if (!endedWithoutTarget(text, left.timeline())
                     || !timelines.subSet(left.timeline(), false, first, false).isEmpty()) {
                 break;
             }
             first = left.timeline();
         }
-        return new Branch(line, first, began(first, contents));
+        return new Branch(history, first, began(first, contents));
     }
 
     private static TimelineHistory parse(int timeline, String text) {
         try {
-            TimelineHistory line = TimelineHistory.parse(timeline, text);
-            if (line.switches().stream().anyMatch(left -> left.timeline() >= timeline)) {
+            TimelineHistory history = TimelineHistory.parse(timeline, text);
+            if (history.switches().stream().anyMatch(left -> left.timeline() >= timeline)) {
                 throw new IllegalArgumentException("it names a later timeline");
             }
-            return line;
+            return history;
         } catch (IllegalArgumentException e) {
             throw new BackupException(
                     "the history file of timeline %d is damaged in the repository (%s); to restore an earlier timeline, add --timeline %d"

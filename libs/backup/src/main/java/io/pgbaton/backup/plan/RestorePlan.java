@@ -14,14 +14,14 @@ import java.util.Optional;
 /**
  * How a recovery target is reached from one repository.
  *
- * @param line the timeline to recover along, and its history
+ * @param history the timeline to recover along, and its history
  * @param backups the backups that can precede the target on that timeline, in order of preference;
  *     never empty
  */
 public record RestorePlan(
         RepositoryContents contents,
         RecoveryTarget target,
-        TimelineHistory line,
+        TimelineHistory history,
         List<TakenBackup> backups) {
 
     /**
@@ -63,7 +63,7 @@ public record RestorePlan(
 
     /** Returns the timeline to recover along. */
     public int timeline() {
-        return line.timeline();
+        return history.timeline();
     }
 
     /** Returns the backup that the restore starts from. */
@@ -98,6 +98,6 @@ public record RestorePlan(
     }
 
     private RestorePlan startingFrom(List<TakenBackup> preferred) {
-        return new RestorePlan(contents, target, line, preferred);
+        return new RestorePlan(contents, target, history, preferred);
     }
 }

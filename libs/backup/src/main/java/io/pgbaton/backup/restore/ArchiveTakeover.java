@@ -24,24 +24,24 @@ record ArchiveTakeover(
      * A running cluster archives at least once a minute, because of its heartbeats and {@code
      * archive_timeout}.
      */
-    static final Duration QUIET = Duration.ofSeconds(150);
+    static final Duration QUIET_PERIOD = Duration.ofSeconds(150);
 
     ArchiveTakeover(BackupTool tool, ArchiveListing planned) {
         this(tool, planned, InstantSource.system(), Wait::sleep);
     }
 
     /**
-     * Waits until the archive's newest file is older than {@link #QUIET}.
+     * Waits until the archive's newest file is older than {@link #QUIET_PERIOD}.
      *
      * @throws BackupException if the archive receives a file meanwhile
      */
     void awaitQuiet(Consumer<String> progress) {
         Duration age =
                 Duration.between(planned.lastArchived().orElse(Instant.EPOCH), clock.instant());
-        if (age.compareTo(QUIET) >= 0) {
+        if (age.compareTo(QUIET_PERIOD) >= 0) {
             return;
         }
-        Duration rest = age.isNegative() ? QUIET : QUIET.minus(age);
+        Duration rest = age.isNegative() ? QUIET_PERIOD : QUIET_PERIOD.minus(age);
         progress.accept(
                 "waiting %d s to verify that no other cluster archives into the repository"
                         .formatted(rest.toSeconds()));

@@ -30,7 +30,7 @@ public final class ArchiverWait implements Restore.Archiver {
     private final ClusterSpec spec;
     private final String primary;
     private final Duration timeout;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
 
     /**
      * Creates a wait on the given primary's archiver.
@@ -46,12 +46,12 @@ public final class ArchiverWait implements Restore.Archiver {
             ClusterSpec spec,
             String primary,
             Duration timeout,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.dialer = dialer;
         this.spec = spec;
         this.primary = primary;
         this.timeout = timeout;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class ArchiverWait implements Restore.Archiver {
                 dialer.connect(
                         spec.nodeOrThrow(primary).address(), PrimaryServer.login(spec), timeout)) {
             String archived = "";
-            long progressed = nanos.getAsLong();
+            long progressed = nanoTime.getAsLong();
             while (!Thread.currentThread().isInterrupted()) {
                 Rows state = session.query(STATE, timeout);
                 String count = state.text(0, "archived_count");
@@ -70,8 +70,8 @@ public final class ArchiverWait implements Restore.Archiver {
                         return true;
                     }
                     archived = count;
-                    progressed = nanos.getAsLong();
-                } else if (nanos.getAsLong() - progressed > STALLED.toNanos()) {
+                    progressed = nanoTime.getAsLong();
+                } else if (nanoTime.getAsLong() - progressed > STALLED.toNanos()) {
                     return false;
                 }
                 Wait.sleep(POLL_INTERVAL);

@@ -32,7 +32,7 @@ public final class CopyServer implements AutoCloseable {
 
     private static final String SCRIPT = "/io/pgbaton/backup/restore/run-copy";
 
-    private static final long GOOD_ORDER_SECONDS = 120;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 120;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Path data;
@@ -64,8 +64,8 @@ public final class CopyServer implements AutoCloseable {
     }
 
     /** Starts the server, without waiting for it to accept connections. */
-    public static CopyServer start(Path data, ServerPrograms programs, boolean secluded) {
-        List<String> words =
+    public static CopyServer start(Path data, ServerPrograms programs, boolean isolated) {
+        List<String> command =
                 new ArrayList<>(
                         List.of(
                                 "sh",
@@ -74,12 +74,12 @@ public final class CopyServer implements AutoCloseable {
                                 "run-copy",
                                 data.toString(),
                                 new RestoreDirectories(data).tablespaces().toString(),
-                                secluded ? "yes" : "no"));
-        words.addAll(
+                                isolated ? "yes" : "no"));
+        command.addAll(
                 CopyOwner.commandLine(List.of(programs.path("postgres"), "-D", data.toString())));
         File log = data.resolve(CopyLog.NAME).toFile();
         Subprocess server =
-                Program.withCleanEnvironment(words)
+                Program.withCleanEnvironment(command)
                         .withVariables(Map.of("RUN_COPY", script()))
                         .outputTo(Redirect.to(log));
         try {
@@ -212,7 +212,7 @@ public final class CopyServer implements AutoCloseable {
             // The process has already exited.
         }
         try {
-            if (!process.waitFor(GOOD_ORDER_SECONDS, TimeUnit.SECONDS)) {
+            if (!process.waitFor(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 Subprocess.terminate(process, Program.TERMINATION_GRACE);
             }
         } catch (InterruptedException e) {

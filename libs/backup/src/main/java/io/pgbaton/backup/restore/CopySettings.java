@@ -20,7 +20,7 @@ import java.util.Locale;
  */
 final class CopySettings {
 
-    private static final String OWN =
+    private static final String ISOLATION_SETTINGS =
             """
             # Written by pgbaton restore, to isolate this copy from the cluster. The original settings are in
             # postgresql.conf.cluster; the other configuration files have the same suffix.
@@ -41,15 +41,15 @@ final class CopySettings {
             List.of("postgresql.conf", "postgresql.auto.conf", "pg_hba.conf", "pg_ident.conf");
 
     /** The suffix under which a copy keeps the cluster's original configuration files. */
-    private static final String KEPT = ".cluster";
+    private static final String ORIGINAL_SUFFIX = ".cluster";
 
     /**
      * PostgreSQL's default {@code min_wal_size}. The next constant is its default {@code
      * max_wal_size}.
      */
-    private static final long LEAST_MEGABYTES = 80;
+    private static final long MIN_MEGABYTES = 80;
 
-    private static final long MOST_MEGABYTES = 1024;
+    private static final long MAX_MEGABYTES = 1024;
 
     /**
      * The copy's {@code pg_hba.conf}. Trusting local connections is safe: only the owner, who can
@@ -86,16 +86,16 @@ final class CopySettings {
         for (String file : FILES) {
             Path cluster = data.resolve(file);
             if (Files.exists(cluster)) {
-                move(cluster, data.resolve(file + KEPT));
+                move(cluster, data.resolve(file + ORIGINAL_SUFFIX));
             }
         }
         long two = 2 * segmentSize >> 20;
         write(
                 "postgresql.conf",
-                OWN.formatted(
+                ISOLATION_SETTINGS.formatted(
                         data.toString().replace("'", "''"),
-                        Math.max(LEAST_MEGABYTES, two),
-                        Math.max(MOST_MEGABYTES, 2 * two)));
+                        Math.max(MIN_MEGABYTES, two),
+                        Math.max(MAX_MEGABYTES, 2 * two)));
         write("pg_hba.conf", ACCESS);
         write("pg_ident.conf", "");
         write("recovery.signal", "");
@@ -140,7 +140,7 @@ final class CopySettings {
         try {
             for (String file : FILES) {
                 Files.deleteIfExists(data.resolve(file));
-                Path cluster = data.resolve(file + KEPT);
+                Path cluster = data.resolve(file + ORIGINAL_SUFFIX);
                 if (Files.exists(cluster)) {
                     move(cluster, data.resolve(file));
                 }

@@ -73,8 +73,8 @@ public final class CopyVerifier {
                 .orElseThrow(() -> damaged(copy, "database " + database + " cannot be read"));
     }
 
-    private static Program.Result work(String... words) {
-        return Program.run(List.of(words), Map.of(), Program.Limit.WORK);
+    private static Program.Result work(String... command) {
+        return Program.run(List.of(command), Map.of(), Program.Limit.WORK);
     }
 
     private static void require(Restored copy, Program.Result ended) {

@@ -35,7 +35,7 @@ final class PartlyDroppedDatabase extends BackupException {
                and (xmax::text = '0' or age(xmax) <= current_setting('max_connections')::int)""";
 
     private static final int NO_LIMIT = -1;
-    private static final int NOBODY = -2;
+    private static final int INVALID_DATABASE_LIMIT = -2;
 
     private final Set<String> databases;
     private final Set<String> withMissingFiles;
@@ -95,7 +95,7 @@ final class PartlyDroppedDatabase extends BackupException {
                 lacking.add(database);
             }
             if (!whole || !dropped.contains(database)) {
-                limit(server, superuser, database, NOBODY);
+                limit(server, superuser, database, INVALID_DATABASE_LIMIT);
             }
         }
         affected.addAll(lacking);

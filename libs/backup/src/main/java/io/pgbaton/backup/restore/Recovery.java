@@ -61,8 +61,8 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
         ServerPrograms programs = ServerPrograms.of(data);
         ArchivedWal archived = archivedWal(plan, programs.segmentSize(data)).upTo(searchedFrom);
         requireWalOfBackup(plan.backup(), archived);
-        boolean secluded = CopyServer.canIsolate();
-        if (!secluded && hasTablespaces()) {
+        boolean isolated = CopyServer.canIsolate();
+        if (!isolated && hasTablespaces()) {
             throw new BackupException(
                     "the cluster has tablespaces, and without isolation the restored copy could write to the original ones; run the restore as root");
         }
@@ -74,7 +74,7 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
                         hasHistory ? Integer.toString(plan.timeline()) : "current",
                         archived.names().segmentSize());
         restore.progress().accept("replaying the WAL of timeline " + plan.timeline());
-        setTablespacesWritable(secluded);
+        setTablespacesWritable(isolated);
         Restored restored;
         try (WalSupply supply =
                         new WalSupply(
@@ -84,7 +84,7 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
                                 plan.backup().start(),
                                 plan.target().time() != null,
                                 highestTimeline(plan));
-                CopyServer server = CopyServer.start(data, programs, secluded)) {
+                CopyServer server = CopyServer.start(data, programs, isolated)) {
             awaitEnd(server, supply, plan, archived);
             restored = describe(server, plan, programs);
             // Without a recovery target, never go back: all archived commits must be kept.
@@ -127,7 +127,7 @@ record Recovery(Restore restore, BackupTool tool, Path data) {
      * segments in parallel leaves short-lived ones.
      */
     private ArchivedWal archivedWal(RestorePlan plan, long segmentSize) {
-        SegmentNames names = new SegmentNames(plan.line(), segmentSize);
+        SegmentNames names = new SegmentNames(plan.history(), segmentSize);
         ArchivedWal listed = ArchivedWal.of(plan.contents().archive(), names);
         if (listed.firstGap(plan.backup().start()).isEmpty()) {
             return listed;

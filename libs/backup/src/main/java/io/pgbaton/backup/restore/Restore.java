@@ -86,8 +86,8 @@ public record Restore(
      *
      * @throws BackupException if the restore fails; the directory is then kept for inspection
      */
-    public Restored restoreTo(Path folder) {
-        Path data = checkTargetDirectory(folder);
+    public Restored restoreTo(Path directory) {
+        Path data = checkTargetDirectory(directory);
         return restoreFrom(repositories(), data);
     }
 
@@ -276,8 +276,8 @@ public record Restore(
      * @return the directory's path with symbolic links resolved
      * @throws BackupException if the directory contains anything else
      */
-    public static Path checkTargetDirectory(Path folder) {
-        Path data = RestoreDirectories.realPath(folder);
+    public static Path checkTargetDirectory(Path directory) {
+        Path data = RestoreDirectories.realPath(directory);
         new RestoreDirectories(data).requireReplaceable();
         return data;
     }
@@ -286,7 +286,7 @@ public record Restore(
      * Returns whether a restore has already started in a directory, so that another one will reuse
      * its contents.
      */
-    public static boolean hasStarted(Path folder) {
-        return new RestoreDirectories(RestoreDirectories.realPath(folder)).containsCopy();
+    public static boolean hasStarted(Path directory) {
+        return new RestoreDirectories(RestoreDirectories.realPath(directory)).containsCopy();
     }
 }

@@ -22,14 +22,14 @@ final class WalPrefetch {
     /** The amount of WAL that is downloaded ahead of replay, within the next two limits. */
     private static final long BYTES_AHEAD = 256L << 20;
 
-    private static final int FEWEST_AHEAD = 2;
-    private static final int MOST_AHEAD = 16;
+    private static final int MIN_AHEAD = 2;
+    private static final int MAX_AHEAD = 16;
 
     /** A download waits for the network, so more of them run than there are CPUs. */
     private static final int DOWNLOADS =
             Math.min(8, 2 * Runtime.getRuntime().availableProcessors());
 
-    private final Path folder;
+    private final Path directory;
     private final ArchivedWal archived;
     private final Executor threads;
     private final Predicate<String> download;
@@ -44,13 +44,13 @@ final class WalPrefetch {
      * @param download stores a segment in the directory, and returns whether the repository has it
      */
     WalPrefetch(
-            Path folder,
+            Path directory,
             ArchivedWal archived,
             long first,
             Executor threads,
             Predicate<String> download) {
         this.next = first;
-        this.folder = folder;
+        this.directory = directory;
         this.archived = archived;
         this.threads = threads;
         this.download = download;
@@ -65,8 +65,7 @@ final class WalPrefetch {
         if (number > next) {
             return;
         }
-        long ahead =
-                Math.clamp(BYTES_AHEAD / archived.names().segmentSize(), FEWEST_AHEAD, MOST_AHEAD);
+        long ahead = Math.clamp(BYTES_AHEAD / archived.names().segmentSize(), MIN_AHEAD, MAX_AHEAD);
         for (next = Math.max(next, number + 1);
                 next <= number + ahead && archived.has(next);
                 next++) {
@@ -101,14 +100,14 @@ final class WalPrefetch {
     private boolean answered(String segment) {
         try {
             if (download.test(segment)) {
-                Files.createFile(folder.resolve(segment + WalSupply.ANSWER));
+                Files.createFile(directory.resolve(segment + WalSupply.RESPONSE_SUFFIX));
                 return true;
             }
         } catch (BackupException | IOException e) {
             // WalSupply repeats the download if the segment is needed, and reports the error then.
         }
         // WAL-G does not overwrite a partial file.
-        var _ = folder.resolve(segment).toFile().delete();
+        var _ = directory.resolve(segment).toFile().delete();
         return false;
     }
 }

@@ -44,7 +44,7 @@ final class WalSupply implements AutoCloseable {
     /**
      * The suffix of a response. The requested file is next to it, unless the repository lacks it.
      */
-    static final String ANSWER = ".answer";
+    static final String RESPONSE_SUFFIX = ".answer";
 
     /**
      * The copy's {@code restore_command}. A request has the shell's process ID, because PostgreSQL
@@ -54,7 +54,7 @@ final class WalSupply implements AutoCloseable {
             ": >%1$s/%%f-$$.asked; until [ -e %1$s/%%f.answer ]; do sleep 0.01; done; rm %1$s/%%f.answer; [ -e %1$s/%%f ] && exec mv %1$s/%%f \"%%p\""
                     .formatted(NAME);
 
-    private final Path folder;
+    private final Path directory;
     private final Path data;
     private final BackupTool tool;
     private final ArchivedWal archived;
@@ -62,7 +62,7 @@ final class WalSupply implements AutoCloseable {
     private final int highestTimeline;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final WalPrefetch prefetch;
-    private volatile @Nullable String trouble;
+    private volatile @Nullable String problem;
     private volatile @Nullable String hole;
     private volatile long newest = -1;
 
@@ -82,7 +82,7 @@ final class WalSupply implements AutoCloseable {
             Lsn start,
             boolean growing,
             int highestTimeline) {
-        this.folder = CopyOwner.createPrivateDirectory(data.resolve(NAME));
+        this.directory = CopyOwner.createPrivateDirectory(data.resolve(NAME));
         this.data = data;
         this.tool = tool;
         this.archived = archived;
@@ -90,11 +90,11 @@ final class WalSupply implements AutoCloseable {
         this.highestTimeline = highestTimeline;
         this.prefetch =
                 new WalPrefetch(
-                        folder,
+                        directory,
                         archived,
                         archived.names().number(start),
                         threads,
-                        segment -> tool.fetch(segment, data, folder.resolve(segment)));
+                        segment -> tool.fetch(segment, data, directory.resolve(segment)));
         empty();
         prefetch.advanceTo(archived.names().number(start) - 1);
         threads.execute(this::serve);
@@ -102,7 +102,7 @@ final class WalSupply implements AutoCloseable {
 
     /** Throws the error that stopped the supply of WAL, if there is one. */
     void requireNoFailure() {
-        String failure = trouble;
+        String failure = problem;
         if (failure != null) {
             throw new BackupException(failure);
         }
@@ -137,9 +137,9 @@ final class WalSupply implements AutoCloseable {
                 }
             } while (Wait.sleep(POLL_INTERVAL));
         } catch (IOException | UncheckedIOException e) {
-            trouble = "cannot provide WAL files in " + folder + ": " + e.getMessage();
+            problem = "cannot provide WAL files in " + directory + ": " + e.getMessage();
         } catch (RuntimeException e) {
-            trouble = Failures.reason(e, LOG);
+            problem = Failures.reason(e, LOG);
         }
     }
 
@@ -157,7 +157,7 @@ final class WalSupply implements AutoCloseable {
         }
         // Any other segment has WAL that is not in the timeline's history. PostgreSQL would replay
         // it in place of a missing one.
-        Files.createFile(folder.resolve(file + ANSWER));
+        Files.createFile(directory.resolve(file + RESPONSE_SUFFIX));
     }
 
     /**
@@ -166,18 +166,18 @@ final class WalSupply implements AutoCloseable {
      */
     private void provideHistory(String file) throws IOException {
         int timeline = ArchivedFile.timelineOf(file);
-        if (timeline > archived.names().line().timeline() && timeline <= highestTimeline) {
-            CopyOwner.chown(Files.writeString(folder.resolve(file), "# in use\n"));
+        if (timeline > archived.names().history().timeline() && timeline <= highestTimeline) {
+            CopyOwner.chown(Files.writeString(directory.resolve(file), "# in use\n"));
         } else {
-            var _ = tool.fetch(file, data, folder.resolve(file));
+            var _ = tool.fetch(file, data, directory.resolve(file));
         }
     }
 
     private void provideSegment(String file, long number) throws IOException {
         try {
             if ((growing || number <= archived.last())
-                    && !tool.fetch(file, data, folder.resolve(file))) {
-                Files.deleteIfExists(folder.resolve(file));
+                    && !tool.fetch(file, data, directory.resolve(file))) {
+                Files.deleteIfExists(directory.resolve(file));
                 hole =
                         archived.gapError(file)
                                 .orElse(
@@ -188,13 +188,13 @@ final class WalSupply implements AutoCloseable {
                                                 : hole);
             }
         } catch (DamagedFile e) {
-            Files.deleteIfExists(folder.resolve(file));
+            Files.deleteIfExists(directory.resolve(file));
             hole = e.getMessage();
         }
     }
 
     private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }
@@ -205,7 +205,7 @@ final class WalSupply implements AutoCloseable {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            throw new BackupException("cannot empty " + folder + ": " + e.getMessage(), e);
+            throw new BackupException("cannot empty " + directory + ": " + e.getMessage(), e);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 final class ArchiveListings {
 
     /** The amount of other output that is kept for an error message, in characters. */
-    private static final int KEPT = 16 << 10;
+    private static final int MAX_ERROR_LENGTH = 16 << 10;
 
     /** Matches an entry of {@code pgbackrest repo-ls --output=json}, without its closing brace. */
     private static final Pattern PGBACKREST_ENTRY =
@@ -100,7 +100,7 @@ final class ArchiveListings {
     }
 
     private static void keep(StringBuilder other, String text) {
-        if (other.length() < KEPT) {
+        if (other.length() < MAX_ERROR_LENGTH) {
             other.append(text);
         }
     }

@@ -70,7 +70,7 @@ public record DeclaredBackup(ClusterSpec spec, Backup backup) {
         return store.get(Key.majorUpgrade(cluster))
                 .map(Versioned::value)
                 .filter(MajorUpgrade::moved)
-                .map(order -> ClusterSpecReader.readStored(order.file()))
+                .map(upgrade -> ClusterSpecReader.readStored(upgrade.file()))
                 .flatMap(
                         spec ->
                                 Optional.ofNullable(spec.backup())

@@ -39,7 +39,7 @@ final class PgBackRest implements BackupTool {
     private static final int OLDEST = 52;
 
     private static final String JSON = "--output=json";
-    private static final String OF_THE_PRIMARY = "--pg1-host-type=tls";
+    private static final String PRIMARY_OVER_TLS = "--pg1-host-type=tls";
 
     private static final int MISSING = 1;
     private static final int CONNECT_MILLIS = 5000;
@@ -48,7 +48,7 @@ final class PgBackRest implements BackupTool {
     private static final Pattern DAMAGED = Pattern.compile("\\[(Format|Crypto)Error]");
 
     /** Matches pgBackRest's error for a stanza that belongs to another database. */
-    private static final Pattern OF_ANOTHER =
+    private static final Pattern OTHER_DATABASE_ERROR =
             Pattern.compile("\\[028]: .* do not match the database");
 
     /**
@@ -191,10 +191,11 @@ final class PgBackRest implements BackupTool {
 
     @Override
     public boolean verifySegment(ArchivedFile file) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", COMPARE, "compare", file.path()));
-        words.addAll(command(List.of("repo-get", file.path())));
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", COMPARE, "compare", file.path()));
+        command.addAll(command(List.of("repo-get", file.path())));
         String verdict =
-                Program.run(words, settings.environment(), Program.Limit.FILE).output().strip();
+                Program.run(command, settings.environment(), Program.Limit.FILE).output().strip();
         return switch (verdict) {
             case "intact" -> true;
             case "damaged" -> false;
@@ -220,9 +221,9 @@ final class PgBackRest implements BackupTool {
     }
 
     private void makeAnew(PrimaryServer primary) {
-        Program.Result ended = run(arguments(primary, "stanza-create"), Program.Limit.ANSWER);
-        if (OF_ANOTHER.matcher(ended.output()).find() && list().isEmpty()) {
-            ended = run(arguments(primary, "stanza-upgrade"), Program.Limit.ANSWER);
+        Program.Result ended = run(arguments(primary, "stanza-create"), Program.Limit.SHORT);
+        if (OTHER_DATABASE_ERROR.matcher(ended.output()).find() && list().isEmpty()) {
+            ended = run(arguments(primary, "stanza-upgrade"), Program.Limit.SHORT);
         }
         requireGood("creating the pgBackRest stanza", ended);
     }
@@ -238,8 +239,8 @@ final class PgBackRest implements BackupTool {
     }
 
     private void copy(PrimaryServer primary, @Nullable StandbyServer standby, boolean incremental) {
-        List<String> words = new ArrayList<>(PgBackRestSettings.BACKUP);
-        words.addAll(
+        List<String> command = new ArrayList<>(PgBackRestSettings.BACKUP);
+        command.addAll(
                 List.of(
                         incremental ? "--type=incr" : "--type=full",
                         "--start-fast",
@@ -249,19 +250,19 @@ final class PgBackRest implements BackupTool {
                                         PgBackRestOutput.SOURCE,
                                         standby == null ? PgBackRestOutput.PRIMARY : "standby")));
         if (standby != null || !incremental || !modificationTimesReliable()) {
-            words.add("--delta");
+            command.add("--delta");
         }
         if (standby == null) {
-            words.add("--reset-backup-standby");
-            words.addAll(arguments(primary, "backup"));
-            runOrThrow("the backup of " + primary.node(), words, Program.Limit.WORK);
+            command.add("--reset-backup-standby");
+            command.addAll(arguments(primary, "backup"));
+            runOrThrow("the backup of " + primary.node(), command, Program.Limit.WORK);
             return;
         }
         requireServer(standby);
-        words.add("--backup-standby");
-        words.addAll(
+        command.add("--backup-standby");
+        command.addAll(
                 arguments(settings.twoServerOptions(backup.stanza(), standby), primary, "backup"));
-        Program.Result ended = run(words, Program.Limit.WORK);
+        Program.Result ended = run(command, Program.Limit.WORK);
         Matcher unfit = UNFIT.matcher(ended.output());
         if (!ended.succeeded() && unfit.find()) {
             throw new StandbyBackupException(standby.node(), unfit.group(1));
@@ -305,15 +306,15 @@ final class PgBackRest implements BackupTool {
                 list().stream()
                         .filter(backup -> backup.full() && !backup.ended().isBefore(oldest.ended()))
                         .count();
-        List<String> words =
+        List<String> command =
                 new ArrayList<>(PgBackRestSettings.retentionOptions(Objects.requireNonNull(key)));
-        words.addAll(List.of("--repo%d-retention-full=%d".formatted(key, kept), "expire"));
+        command.addAll(List.of("--repo%d-retention-full=%d".formatted(key, kept), "expire"));
         TURNS.runLockingCommand(
                 backup.stanza(),
                 () ->
                         runOrThrow(
                                 "expiring the backups older than " + oldest.label(),
-                                words,
+                                command,
                                 Program.Limit.WORK));
     }
 
@@ -335,8 +336,8 @@ final class PgBackRest implements BackupTool {
 
     @Override
     public void restore(String label, Path data, Path tablespaces, boolean again) {
-        List<String> words = new ArrayList<>(PgBackRestSettings.RESTORE);
-        words.addAll(
+        List<String> command = new ArrayList<>(PgBackRestSettings.RESTORE);
+        command.addAll(
                 List.of(
                         "--set=" + label,
                         "--type=none",
@@ -348,14 +349,14 @@ final class PgBackRest implements BackupTool {
                         // With --delta, only files that differ are replaced.
                         again ? "--delta" : "--no-delta",
                         "restore"));
-        runOrThrow("the restore of " + label, words, Program.Limit.WORK);
+        runOrThrow("the restore of " + label, command, Program.Limit.WORK);
     }
 
     @Override
     public boolean fetch(String file, Path data, Path to) {
-        List<String> words = new ArrayList<>(PgBackRestSettings.FETCH);
-        words.addAll(List.of("--pg1-path=" + data, "archive-get", file, to.toString()));
-        Program.Result ended = run(words, Program.Limit.FILE);
+        List<String> command = new ArrayList<>(PgBackRestSettings.FETCH);
+        command.addAll(List.of("--pg1-path=" + data, "archive-get", file, to.toString()));
+        Program.Result ended = run(command, Program.Limit.FILE);
         if (ended.status() == MISSING) {
             return false;
         }
@@ -379,24 +380,24 @@ final class PgBackRest implements BackupTool {
      */
     private static List<String> arguments(
             List<String> others, PrimaryServer primary, String command) {
-        List<String> words = new ArrayList<>(others);
-        words.addAll(
+        List<String> arguments = new ArrayList<>(others);
+        arguments.addAll(
                 List.of(
-                        OF_THE_PRIMARY,
+                        PRIMARY_OVER_TLS,
                         "--pg1-host=" + primary.host(),
                         "--pg1-path=" + primary.data(),
                         "--pg1-port=" + primary.port(),
                         "--pg1-socket-path=" + primary.sockets(),
                         command));
-        return words;
+        return arguments;
     }
 
-    private String runOrThrow(String what, List<String> words) {
-        return runOrThrow(what, words, Program.Limit.ANSWER);
+    private String runOrThrow(String what, List<String> command) {
+        return runOrThrow(what, command, Program.Limit.SHORT);
     }
 
-    private String runOrThrow(String what, List<String> words, Program.Limit limit) {
-        return requireGood(what, run(words, limit));
+    private String runOrThrow(String what, List<String> command, Program.Limit limit) {
+        return requireGood(what, run(command, limit));
     }
 
     private String requireGood(String what, Program.Result ended) {
@@ -406,11 +407,11 @@ final class PgBackRest implements BackupTool {
         return ended.output();
     }
 
-    private Program.Result run(List<String> words, Program.Limit limit) {
-        return Program.run(command(words), settings.environment(), limit);
+    private Program.Result run(List<String> command, Program.Limit limit) {
+        return Program.run(command(command), settings.environment(), limit);
     }
 
-    private List<String> command(List<String> words) {
+    private List<String> command(List<String> command) {
         List<String> all =
                 new ArrayList<>(
                         List.of(
@@ -420,14 +421,14 @@ final class PgBackRest implements BackupTool {
                                 "--log-level-stderr=off",
                                 // In other commands, warnings would precede the output that is
                                 // parsed.
-                                words.contains(OF_THE_PRIMARY)
+                                command.contains(PRIMARY_OVER_TLS)
                                         ? "--log-level-console=warn"
                                         : "--log-level-console=error"));
         if (key != null) {
             all.add("--repo=" + key);
         }
         all.addAll(settings.configOptions());
-        all.addAll(words);
+        all.addAll(command);
         return all;
     }
 }

@@ -39,7 +39,7 @@ final class PgBackRestErrors {
     /** Returns a one-line explanation of an error message in pgBackRest's output. */
     static String explainError(String error) {
         return StorageDiagnosis.recognize(error, Instant.now())
-                .map(trouble -> trouble.advice() + " (pgBackRest: " + trouble.cause() + ")")
+                .map(problem -> problem.advice() + " (pgBackRest: " + problem.cause() + ")")
                 .orElseGet(() -> oneLine(error));
     }
 
@@ -54,17 +54,17 @@ final class PgBackRestErrors {
             return "pgBackRest exited with status " + ended.status();
         }
         String number = "pgBackRest error " + error.group(1);
-        String said = error.group(2);
+        String output = error.group(2);
         Matcher unreached = UNREACHED.matcher(ended.output());
         if (unreached.find()) {
-            return "%s; %s (%s)".formatted(unreached.group(1), oneLine(said), number);
+            return "%s; %s (%s)".formatted(unreached.group(1), oneLine(output), number);
         }
-        return StorageDiagnosis.recognize(said, now)
-                .map(trouble -> "%s (%s: %s)".formatted(trouble.advice(), number, trouble.cause()))
-                .orElseGet(() -> "%s (%s)".formatted(oneLine(said), number));
+        return StorageDiagnosis.recognize(output, now)
+                .map(problem -> "%s (%s: %s)".formatted(problem.advice(), number, problem.cause()))
+                .orElseGet(() -> "%s (%s)".formatted(oneLine(output), number));
     }
 
-    private static String oneLine(String said) {
-        return said.replaceAll("\\s*\\R\\s*", " ");
+    private static String oneLine(String output) {
+        return output.replaceAll("\\s*\\R\\s*", " ");
     }
 }

@@ -114,9 +114,9 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
      * pgBackRest would read by default.
      */
     List<String> configOptions() {
-        List<String> words = new ArrayList<>(List.of("--config=" + file));
-        included().ifPresent(folder -> words.add("--config-include-path=" + folder));
-        return words;
+        List<String> command = new ArrayList<>(List.of("--config=" + file));
+        included().ifPresent(directory -> command.add("--config-include-path=" + directory));
+        return command;
     }
 
     /**
@@ -163,11 +163,12 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
         options.put("path", second.data());
         options.put("port", Integer.toString(second.port()));
         options.put("socket-path", second.sockets());
-        List<String> words = new ArrayList<>(oneServerOptions());
+        List<String> command = new ArrayList<>(oneServerOptions());
         // An option cannot be set and reset at once.
-        words.removeIf(word -> options.containsKey(word.replaceFirst("^--reset-(?:pg|db)2-", "")));
-        options.forEach((name, value) -> words.add("--pg2-" + name + "=" + value));
-        return words;
+        command.removeIf(
+                word -> options.containsKey(word.replaceFirst("^--reset-(?:pg|db)2-", "")));
+        options.forEach((name, value) -> command.add("--pg2-" + name + "=" + value));
+        return command;
     }
 
     /** Returns the port on which every node's pgBackRest server listens. */
@@ -210,7 +211,7 @@ record PgBackRestSettings(Path file, Map<String, String> ours) {
         String named = ours.get(INCLUDE);
         return named == null
                 ? Optional.of(INCLUDED)
-                        .filter(folder -> DEFAULTS.contains(file.normalize()))
+                        .filter(directory -> DEFAULTS.contains(file.normalize()))
                         .filter(Files::isDirectory)
                 : Optional.of(Path.of(named));
     }

@@ -29,8 +29,8 @@ record StorageDiagnosis(String advice, String cause) {
             return new Sign(Pattern.compile(line), advice);
         }
 
-        Optional<StorageDiagnosis> in(String said) {
-            Matcher found = line.matcher(said);
+        Optional<StorageDiagnosis> in(String output) {
+            Matcher found = line.matcher(output);
             return found.find()
                     ? Optional.of(
                             new StorageDiagnosis(
@@ -39,7 +39,7 @@ record StorageDiagnosis(String advice, String cause) {
         }
     }
 
-    private static final List<Sign> SIGNS =
+    private static final List<Sign> SYMPTOMS =
             List.of(
                     Sign.of(
                             "unable to verify certificate presented by '([^']+)'.*",
@@ -103,15 +103,15 @@ record StorageDiagnosis(String advice, String cause) {
     /**
      * Recognizes a storage problem in a pgBackRest error.
      *
-     * @param said the complete error text, with all its lines
+     * @param output the complete error text, with all its lines
      * @param now the local time, to compare with the server's clock
      */
-    static Optional<StorageDiagnosis> recognize(String said, Instant now) {
-        Matcher refused = REFUSED.matcher(said);
+    static Optional<StorageDiagnosis> recognize(String output, Instant now) {
+        Matcher refused = REFUSED.matcher(output);
         if (!refused.find()) {
-            return SIGNS.stream().flatMap(sign -> sign.in(said).stream()).findFirst();
+            return SYMPTOMS.stream().flatMap(sign -> sign.in(output).stream()).findFirst();
         }
-        String answer = said.substring(refused.start());
+        String answer = output.substring(refused.start());
         String code = first(CODE, answer).orElse("");
         String advice =
                 first(HOST, answer).orElse("the repository's server")

@@ -64,7 +64,7 @@ final class WalG implements BackupTool {
     private static final Map<String, String> NO_LOGIN = Map.of();
 
     /** At this level WAL-G prints only results and errors. */
-    private static final Map<String, String> QUIET = Map.of("WALG_LOG_LEVEL", "ERROR");
+    private static final Map<String, String> ERRORS_ONLY = Map.of("WALG_LOG_LEVEL", "ERROR");
 
     /** Matches an error in WAL-G's output, which may span several lines. */
     private static final Pattern ERROR =
@@ -225,7 +225,7 @@ final class WalG implements BackupTool {
         Program.Result ended =
                 Program.stream(
                         command(List.of("st", "ls", WAL)),
-                        QUIET,
+                        ERRORS_ONLY,
                         Program.Limit.WORK,
                         output -> ArchiveListings.readWalG(output, WAL, each));
         if (!ended.succeeded()) {
@@ -265,9 +265,10 @@ final class WalG implements BackupTool {
 
     /** Runs WAL-G with a shell redirection that discards one of its outputs. */
     private Program.Result withoutOutput(String redirection, List<String> arguments) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", "\"$@\" " + redirection, "read"));
-        words.addAll(command(arguments));
-        return Program.run(words, QUIET, Program.Limit.FILE);
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "\"$@\" " + redirection, "read"));
+        command.addAll(command(arguments));
+        return Program.run(command, ERRORS_ONLY, Program.Limit.FILE);
     }
 
     /**
@@ -281,14 +282,14 @@ final class WalG implements BackupTool {
             deleteContents(data);
             deleteContents(tablespaces);
         }
-        List<String> words = new ArrayList<>(List.of("backup-fetch", data.toString(), label));
+        List<String> command = new ArrayList<>(List.of("backup-fetch", data.toString(), label));
         Optional<String> places = WalGOutput.restoreSpec(description(label), data, tablespaces);
         Path file = tablespaces.resolve(PLACES);
         write(file, places.orElse("{}"));
         if (places.isPresent()) {
-            words.addAll(List.of("--restore-spec", file.toString()));
+            command.addAll(List.of("--restore-spec", file.toString()));
         }
-        runOrThrow("the restore of " + label, NO_LOGIN, words, Program.Limit.WORK);
+        runOrThrow("the restore of " + label, NO_LOGIN, command, Program.Limit.WORK);
         try {
             Files.delete(file);
         } catch (IOException e) {
@@ -305,13 +306,13 @@ final class WalG implements BackupTool {
         }
     }
 
-    private static void deleteContents(Path folder) {
-        if (Files.exists(folder)) {
+    private static void deleteContents(Path directory) {
+        if (Files.exists(directory)) {
             Program.Result ended =
                     Program.run(
                             List.of(
                                     "find",
-                                    folder.toString(),
+                                    directory.toString(),
                                     "-xdev",
                                     "-mindepth",
                                     "1",
@@ -324,7 +325,7 @@ final class WalG implements BackupTool {
             if (!ended.succeeded()) {
                 throw new BackupException(
                         "cannot empty "
-                                + folder
+                                + directory
                                 + ": "
                                 + ended.output().strip()
                                 + "; remove it manually");
@@ -349,13 +350,16 @@ final class WalG implements BackupTool {
         return true;
     }
 
-    private String runOrThrow(String what, Map<String, String> environment, List<String> words) {
-        return runOrThrow(what, environment, words, Program.Limit.ANSWER);
+    private String runOrThrow(String what, Map<String, String> environment, List<String> command) {
+        return runOrThrow(what, environment, command, Program.Limit.SHORT);
     }
 
     private String runOrThrow(
-            String what, Map<String, String> environment, List<String> words, Program.Limit limit) {
-        Program.Result ended = run(environment, words, limit);
+            String what,
+            Map<String, String> environment,
+            List<String> command,
+            Program.Limit limit) {
+        Program.Result ended = run(environment, command, limit);
         if (!ended.succeeded()) {
             throw trouble(what, ended);
         }
@@ -363,16 +367,16 @@ final class WalG implements BackupTool {
     }
 
     private Program.Result run(
-            Map<String, String> environment, List<String> words, Program.Limit limit) {
+            Map<String, String> environment, List<String> command, Program.Limit limit) {
         Map<String, String> all = new TreeMap<>(environment);
-        all.putAll(QUIET);
-        return Program.run(command(words), all, limit);
+        all.putAll(ERRORS_ONLY);
+        return Program.run(command(command), all, limit);
     }
 
-    private List<String> command(List<String> words) {
+    private List<String> command(List<String> arguments) {
         List<String> command =
                 new ArrayList<>(List.of(program(), "--config=" + backup.repository()));
-        command.addAll(words);
+        command.addAll(arguments);
         return command;
     }
 

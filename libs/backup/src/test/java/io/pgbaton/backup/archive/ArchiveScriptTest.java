@@ -22,7 +22,7 @@ class ArchiveScriptTest {
     @TempDir Path data;
 
     /** The script's exit status and output. */
-    private record Ended(int status, String said) {}
+    private record Ended(int status, String output) {}
 
     @BeforeEach
     void setUpPrimaryOfEpochThree() throws IOException {
@@ -58,7 +58,7 @@ class ArchiveScriptTest {
 
         // Then
         assertThat(ended.status()).isEqualTo(1);
-        assertThat(ended.said()).contains(reason).doesNotContain("push");
+        assertThat(ended.output()).contains(reason).doesNotContain("push");
     }
 
     @Test
@@ -70,7 +70,7 @@ class ArchiveScriptTest {
         Ended ended = archive("00000002000000000000000A", "echo", "push");
 
         // Then
-        assertThat(ended.said()).contains("this is a copy of the primary of epoch 3");
+        assertThat(ended.output()).contains("this is a copy of the primary of epoch 3");
     }
 
     @Test
@@ -155,14 +155,15 @@ class ArchiveScriptTest {
     }
 
     private Ended archive(String file, String... command) throws Exception {
-        List<String> words = new ArrayList<>(List.of("sh", SCRIPT.toString(), "pg_wal/" + file));
-        words.addAll(List.of(command));
+        List<String> arguments =
+                new ArrayList<>(List.of("sh", SCRIPT.toString(), "pg_wal/" + file));
+        arguments.addAll(List.of(command));
         Process process =
-                new ProcessBuilder(words)
+                new ProcessBuilder(arguments)
                         .directory(data.toFile())
                         .redirectErrorStream(true)
                         .start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Ended(process.waitFor(), said);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Ended(process.waitFor(), output);
     }
 }

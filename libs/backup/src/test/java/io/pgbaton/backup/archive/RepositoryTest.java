@@ -144,11 +144,11 @@ class RepositoryTest {
     void shouldDetectWalThatTheArchiverDropped() {
         // Given: the primary reports segment 9 as archived, but the repository ends at 8
         List<TakenBackup> backups = List.of(backup("first", 1, 3, true, true));
-        ArchivedWal log = archived(COMPLETE);
+        ArchivedWal wal = archived(COMPLETE);
 
         // When / Then
-        assertThat(new Repository(backups, log, segment(2, 8)).firstMissingSegment()).isEmpty();
-        assertThat(new Repository(backups, log, segment(2, 9)).firstMissingSegment())
+        assertThat(new Repository(backups, wal, segment(2, 8)).firstMissingSegment()).isEmpty();
+        assertThat(new Repository(backups, wal, segment(2, 9)).firstMissingSegment())
                 .contains(segment(2, 9));
     }
 

@@ -19,8 +19,8 @@ class DrillDirectoryTest {
         Path unmarked = Files.createDirectories(parent.resolve("pgbaton-drill-of-mine"));
 
         // When
-        try (DrillDirectory folder = DrillDirectory.createIn(parent)) {
-            Files.createDirectories(folder.data());
+        try (DrillDirectory directory = DrillDirectory.createIn(parent)) {
+            Files.createDirectories(directory.data());
         }
 
         // Then
@@ -90,7 +90,7 @@ class DrillDirectoryTest {
         }
     }
 
-    private boolean of(Path folder) {
-        return folder.getFileName().toString().matches("pgbaton-drill-\\d+");
+    private boolean of(Path directory) {
+        return directory.getFileName().toString().matches("pgbaton-drill-\\d+");
     }
 }

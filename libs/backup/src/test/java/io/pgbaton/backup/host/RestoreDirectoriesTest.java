@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RestoreDirectoriesTest {
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     private Path data;
     private RestoreDirectories place;
 
     @BeforeEach
     void unpack() throws IOException {
-        data = folder.resolve("copy");
+        data = directory.resolve("copy");
         place = new RestoreDirectories(data);
         assertThat(place.requireReplaceable()).isFalse();
         place.markUnpacking();
@@ -83,7 +83,7 @@ class RestoreDirectoriesTest {
     void shouldRefuseALinkOutOfTheCopy() throws IOException {
         // Given
         place.markUnpacked();
-        Path living = Files.createDirectories(folder.resolve("living/pg_wal"));
+        Path living = Files.createDirectories(directory.resolve("living/pg_wal"));
         Files.delete(data.resolve("pg_wal"));
         Files.createSymbolicLink(data.resolve("pg_wal"), living);
 
@@ -102,7 +102,7 @@ class RestoreDirectoriesTest {
     void shouldRefuseACopyThatWasMovedOrCopied() throws IOException {
         // Given
         place.markUnpacked();
-        Path mine = Files.move(data, folder.resolve("mine"));
+        Path mine = Files.move(data, directory.resolve("mine"));
 
         // When / Then
         assertThatThrownBy(() -> new RestoreDirectories(mine).requireReplaceable())
@@ -116,26 +116,28 @@ class RestoreDirectoriesTest {
     @Test
     void shouldResolveSymlinksInTheDirectoryPath() throws IOException {
         // Given
-        Path server = Files.createDirectories(folder.resolve("server/base"));
-        Files.createFile(folder.resolve("server/PG_VERSION"));
-        Path link = Files.createSymbolicLink(folder.resolve("link"), server);
+        Path server = Files.createDirectories(directory.resolve("server/base"));
+        Files.createFile(directory.resolve("server/PG_VERSION"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), server);
 
         // When / Then
         assertThat(RestoreDirectories.realPath(link.resolve("new")))
                 .isEqualTo(server.resolve("new"));
         assertThat(RestoreDirectories.realPath(link.resolve("../new")))
-                .isEqualTo(folder.resolve("server/new"));
+                .isEqualTo(directory.resolve("server/new"));
         assertThatThrownBy(() -> Restore.checkTargetDirectory(link.resolve("new")))
-                .hasMessageContaining("is within the data directory " + folder.resolve("server"));
+                .hasMessageContaining(
+                        "is within the data directory " + directory.resolve("server"));
     }
 
     @Test
     void shouldRefuseADirectoryInsideADataDirectory() throws IOException {
         // Given
-        Files.createFile(folder.resolve("PG_VERSION"));
+        Files.createFile(directory.resolve("PG_VERSION"));
 
         // When / Then
-        assertThatThrownBy(() -> new RestoreDirectories(folder.resolve("new")).requireReplaceable())
-                .hasMessageContaining("is within the data directory " + folder);
+        assertThatThrownBy(
+                        () -> new RestoreDirectories(directory.resolve("new")).requireReplaceable())
+                .hasMessageContaining("is within the data directory " + directory);
     }
 }

@@ -31,7 +31,7 @@ class ArchiveTakeoverTest {
         }
 
         // Then
-        assertThat(waits).containsExactly(Duration.ofSeconds(50), ArchiveTakeover.QUIET);
+        assertThat(waits).containsExactly(Duration.ofSeconds(50), ArchiveTakeover.QUIET_PERIOD);
     }
 
     @Test

@@ -19,11 +19,11 @@ class CopySettingsTest {
      * PostgreSQL refuses a max_wal_size below two segments as soon as it reads the control file.
      */
     @Test
-    void shouldFitMaxWalSizeToLargeSegments(@TempDir Path folder) throws IOException {
+    void shouldFitMaxWalSizeToLargeSegments(@TempDir Path directory) throws IOException {
         // Given
         ServerPrograms programs = InstalledPostgres.orSkip();
-        CopyOwner.chown(folder);
-        Path data = folder.resolve("data");
+        CopyOwner.chown(directory);
+        Path data = directory.resolve("data");
         Program.Result made =
                 Program.run(
                         List.of(

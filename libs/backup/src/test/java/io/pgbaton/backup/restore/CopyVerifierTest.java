@@ -23,12 +23,12 @@ class CopyVerifierTest {
     /** Without data checksums, which is the default in PostgreSQL 17, the check reads every row. */
     @ParameterizedTest
     @ValueSource(strings = {"--data-checksums", "--no-instructions"})
-    void shouldDetectATableWhoseFileIsMissing(String option, @TempDir Path folder)
+    void shouldDetectATableWhoseFileIsMissing(String option, @TempDir Path directory)
             throws IOException {
         // Given
         ServerPrograms programs = InstalledPostgres.orSkip();
-        CopyOwner.chown(folder);
-        Path data = folder.resolve("data");
+        CopyOwner.chown(directory);
+        Path data = directory.resolve("data");
         Program.Result made =
                 Program.run(
                         List.of(

@@ -49,7 +49,7 @@ class RestoredRoleUpdaterTest {
     }
 
     private static String announced(String password) {
-        return ScramSecret.of(password, "other", ScramSecret.USUAL).text();
+        return ScramSecret.of(password, "other", ScramSecret.DEFAULT_ITERATIONS).text();
     }
 
     private static @Nullable String secret(@Nullable String announced, @Nullable String local) {

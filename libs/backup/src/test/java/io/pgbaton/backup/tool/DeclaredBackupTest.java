@@ -68,7 +68,7 @@ class DeclaredBackupTest {
     void shouldFindTheOldVersionsBackupsAfterAMajorUpgrade() {
         // Given
         MemoryStore store = new MemoryStore();
-        MajorUpgrade order =
+        MajorUpgrade upgrade =
                 MajorUpgrade.request(
                                 "1",
                                 "ada",
@@ -80,7 +80,7 @@ class DeclaredBackupTest {
                                 "pg1")
                         .withState(MajorUpgrade.State.ASKED, null);
         store.commit(
-                null, List.of(Change.put(Key.majorUpgrade("orders"), Optional.empty(), order)));
+                null, List.of(Change.put(Key.majorUpgrade("orders"), Optional.empty(), upgrade)));
         assertThat(DeclaredBackup.beforeLastUpgrade(store, "orders")).isEmpty();
 
         // When
@@ -90,7 +90,7 @@ class DeclaredBackupTest {
                         Change.put(
                                 Key.majorUpgrade("orders"),
                                 store.get(Key.majorUpgrade("orders")),
-                                order.withSidesSwitched(WITHOUT + BACKUP, Lsn.ZERO, "moved"))));
+                                upgrade.withSidesSwitched(WITHOUT + BACKUP, Lsn.ZERO, "moved"))));
 
         // Then
         assertThat(DeclaredBackup.beforeLastUpgrade(store, "orders"))

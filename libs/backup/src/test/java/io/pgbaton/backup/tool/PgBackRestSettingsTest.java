@@ -14,9 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 class PgBackRestSettingsTest {
 
     @Test
-    void shouldIgnoreAllServersButTheFirst(@TempDir Path folder) throws IOException {
+    void shouldIgnoreAllServersButTheFirst(@TempDir Path directory) throws IOException {
         // Given
-        Path file = folder.resolve("pgbackrest.conf");
+        Path file = directory.resolve("pgbackrest.conf");
         Files.writeString(
                 file,
                 """
@@ -37,9 +37,9 @@ class PgBackRestSettingsTest {
 
     /** pgbaton specifies the second server itself, and overrides the file's settings for it. */
     @Test
-    void shouldReachAStandbyAsTheFirstServerIsReached(@TempDir Path folder) throws IOException {
+    void shouldReachAStandbyAsTheFirstServerIsReached(@TempDir Path directory) throws IOException {
         // Given
-        Path file = folder.resolve("pgbackrest.conf");
+        Path file = directory.resolve("pgbackrest.conf");
         Files.writeString(
                 file,
                 """
@@ -59,12 +59,12 @@ class PgBackRestSettingsTest {
                 new PgBackRestSettings(file, Map.of("PGBACKREST_PG1_HOST_KEY_FILE", "/key"));
 
         // When
-        List<String> words =
+        List<String> command =
                 settings.twoServerOptions(
                         "orders", new StandbyServer("pg3", "10.0.0.3", 5433, "/data", "/run"));
 
         // Then
-        assertThat(words)
+        assertThat(command)
                 .containsExactlyInAnyOrder(
                         "--reset-pg2-user",
                         "--reset-pg3-host",
@@ -79,10 +79,10 @@ class PgBackRestSettingsTest {
     }
 
     @Test
-    void shouldReadTheDirectoryThatTheEnvironmentNames(@TempDir Path folder) throws IOException {
+    void shouldReadTheDirectoryThatTheEnvironmentNames(@TempDir Path directory) throws IOException {
         // Given
-        Path file = Files.createFile(folder.resolve("pgbackrest.conf"));
-        Path more = Files.createDirectory(folder.resolve("more"));
+        Path file = Files.createFile(directory.resolve("pgbackrest.conf"));
+        Path more = Files.createDirectory(directory.resolve("more"));
         Files.writeString(more.resolve("nodes.conf"), "[orders]\npg2-host=db2\n");
 
         // When

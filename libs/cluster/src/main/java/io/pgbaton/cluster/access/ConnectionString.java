@@ -27,7 +27,7 @@ public record ConnectionString(
         Path home) {
 
     /** PostgreSQL's default port. */
-    public static final int USUAL_PORT = 5432;
+    public static final int DEFAULT_PORT = 5432;
 
     public ConnectionString {
         servers = List.copyOf(servers);
@@ -133,7 +133,7 @@ public record ConnectionString(
 
     private static int port(String text) {
         if (text.isEmpty()) {
-            return USUAL_PORT;
+            return DEFAULT_PORT;
         }
         if (!text.matches("[1-9][0-9]{0,4}") || Integer.parseInt(text) > 0xFFFF) {
             throw new IllegalArgumentException("invalid port; specify a number from 1 to 65535");
@@ -191,7 +191,7 @@ public record ConnectionString(
             return new NodeAddress(UnixSockets.file(host, port).toString(), host, port);
         }
         return new NodeAddress(
-                port == USUAL_PORT ? host : ServerAddress.endpoint(host, port), host, port);
+                port == DEFAULT_PORT ? host : ServerAddress.endpoint(host, port), host, port);
     }
 
     /**

@@ -24,7 +24,7 @@ public record ScramSecret(String text) {
      * The lowest iteration count that clients accept (RFC 7677, section 4), which is also
      * PostgreSQL's default.
      */
-    public static final int USUAL = 4096;
+    public static final int DEFAULT_ITERATIONS = 4096;
 
     private static final Pattern FORMAT =
             Pattern.compile("SCRAM-SHA-256\\$([1-9]\\d{0,8}):([A-Za-z0-9+/]+=*)\\$.+");
@@ -52,10 +52,13 @@ public record ScramSecret(String text) {
                 && equals(of(password, Base64.getDecoder().decode(parts.group(2)), iterations()));
     }
 
-    /** Returns the iteration count, or {@link #USUAL} if the text is not a SCRAM secret. */
+    /**
+     * Returns the iteration count, or {@link #DEFAULT_ITERATIONS} if the text is not a SCRAM
+     * secret.
+     */
     public int iterations() {
         Matcher parts = FORMAT.matcher(text);
-        return parts.matches() ? Integer.parseInt(parts.group(1)) : USUAL;
+        return parts.matches() ? Integer.parseInt(parts.group(1)) : DEFAULT_ITERATIONS;
     }
 
     private static byte[] sha256(byte[] bytes) {

@@ -35,7 +35,7 @@ public record ServerAddress(
     private static final Pattern NAME =
             Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_-]*(\\.[A-Za-z0-9_][A-Za-z0-9_-]*){0,126}");
     private static final Pattern NUMERIC = Pattern.compile("[0-9.]+");
-    private static final int GREATEST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /**
      * Parses a server address.
@@ -50,8 +50,8 @@ public record ServerAddress(
         }
         String port = group(parts, "port");
         int number = port.isEmpty() ? -1 : Integer.parseInt(port);
-        if (number == 0 || number > GREATEST_PORT) {
-            throw new IllegalArgumentException("the port must be from 1 to " + GREATEST_PORT);
+        if (number == 0 || number > MAX_PORT) {
+            throw new IllegalArgumentException("the port must be from 1 to " + MAX_PORT);
         }
         return new ServerAddress(
                 group(parts, "scheme").toLowerCase(Locale.ROOT),

@@ -25,8 +25,8 @@ public record Fork(int timeline, Lsn lsn, @Nullable Lsn replayed) {
      * every complete record up to it. The WAL may be shorter, because a restart can discard a torn
      * last record, or longer, because a node killed in mid-promotion writes WAL of its own [T10].
      */
-    public boolean isReachedBy(WalPosition log) {
-        return log.history().timeline() == timeline && whole(log.end());
+    public boolean isReachedBy(WalPosition position) {
+        return position.history().timeline() == timeline && whole(position.end());
     }
 
     /**

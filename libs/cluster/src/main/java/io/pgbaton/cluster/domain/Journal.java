@@ -186,7 +186,7 @@ public record Journal(
 
     /** Returns a copy of this journal that is abandoned, so that no later decider continues it. */
     public Journal abandoned(Instant now) {
-        Journal told =
+        Journal reported =
                 phase == RecoveryPhase.PROMOTING
                         ? withStep(
                                 new Step(
@@ -195,7 +195,7 @@ public record Journal(
                                         0,
                                         "no standby was repointed to the candidate"))
                         : this;
-        return told.withPhase(RecoveryPhase.ABANDONED);
+        return reported.withPhase(RecoveryPhase.ABANDONED);
     }
 
     /**

@@ -25,8 +25,8 @@ public record Rejoin(
         @Nullable String kept) {
     /** Creates the record of a node that saved no copy of its old data. */
     public Rejoin(
-            String node, Epoch epoch, How how, @Nullable Lost lost, Instant at, boolean told) {
-        this(node, epoch, how, lost, at, told, null);
+            String node, Epoch epoch, How how, @Nullable Lost lost, Instant at, boolean reported) {
+        this(node, epoch, how, lost, at, reported, null);
     }
 
     /** The way in which the node's old data was brought in line with the new primary. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record SynchronousNames(int needed, List<String> names) {
 
-    private static final String ANYBODY = "*";
+    private static final String WILDCARD = "*";
 
     private static final Pattern COUNTED =
             Pattern.compile("(?is)\\s*(?:first|any)?\\s*([0-9]{1,9})\\s*\\((.*)\\)\\s*");
@@ -40,13 +40,13 @@ public record SynchronousNames(int needed, List<String> names) {
 
     /** Returns whether a standby of this name can acknowledge commits. */
     public boolean counts(String standby) {
-        return names.contains(ANYBODY) || names.stream().anyMatch(standby::equalsIgnoreCase);
+        return names.contains(WILDCARD) || names.stream().anyMatch(standby::equalsIgnoreCase);
     }
 
     /** Returns the listed standby names that are not among the given ones. */
     public List<String> namesExcept(Collection<String> present) {
         return names.stream()
-                .filter(name -> !name.equals(ANYBODY))
+                .filter(name -> !name.equals(WILDCARD))
                 .filter(name -> present.stream().noneMatch(name::equalsIgnoreCase))
                 .toList();
     }

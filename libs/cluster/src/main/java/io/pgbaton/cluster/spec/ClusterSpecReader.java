@@ -23,7 +23,7 @@ public final class ClusterSpecReader {
      * The maximum length of a cluster file in characters. etcd accepts values of at most 1.5 MB,
      * less the overhead around them.
      */
-    static final int LONGEST = 500_000;
+    static final int MAX_LENGTH = 500_000;
 
     private static final ScalarReader<String> DIFFERENCE =
             ScalarReader.text(
@@ -75,11 +75,11 @@ public final class ClusterSpecReader {
      * problem that prevents parsing.
      */
     static @Nullable Node compose(String yaml, Problems problems) {
-        if (yaml.length() > LONGEST) {
+        if (yaml.length() > MAX_LENGTH) {
             problems.add(
                     1,
                     "",
-                    "has more than " + LONGEST + " characters, too many to be stored in etcd");
+                    "has more than " + MAX_LENGTH + " characters, too many to be stored in etcd");
             return null;
         }
         try {

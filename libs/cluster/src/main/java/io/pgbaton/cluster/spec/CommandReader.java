@@ -58,11 +58,11 @@ final class CommandReader {
      * act on the same machine for every node.
      */
     private static void checkPlaceholders(List<String> words, Section section) {
-        boolean told = false;
+        boolean reported = false;
         for (String word : words) {
             Matcher matcher = PLACEHOLDER.matcher(word);
             while (matcher.find()) {
-                told = true;
+                reported = true;
                 if (!matcher.group().equals("{host}") && !matcher.group().equals("{node}")) {
                     section.reportProblem(
                             "command",
@@ -70,7 +70,7 @@ final class CommandReader {
                 }
             }
         }
-        if (!told) {
+        if (!reported) {
             section.reportProblem(
                     "command",
                     "has no placeholder, so it would do the same for every node; identify the node"

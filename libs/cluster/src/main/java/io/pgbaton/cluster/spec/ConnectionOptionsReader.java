@@ -35,7 +35,7 @@ final class ConnectionOptionsReader {
      * The connection parameters that may be set for standbys in addition to those that pgbaton
      * writes itself.
      */
-    private static final Set<String> OF_STANDBYS =
+    private static final Set<String> STANDBY_OPTIONS =
             Set.of(
                     "channel_binding",
                     "gssdelegation",
@@ -90,7 +90,7 @@ final class ConnectionOptionsReader {
     static Map<String, String> readReplicationOptions(Section role) {
         Section options = role.optionalSection(KEY);
         Map<String, String> values = new TreeMap<>();
-        for (String name : OF_STANDBYS) {
+        for (String name : STANDBY_OPTIONS) {
             String value = options.optional(name, "", ValueSyntax.OPTION);
             if (!value.isEmpty()) {
                 values.put(name, value);

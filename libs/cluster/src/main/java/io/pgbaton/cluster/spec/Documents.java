@@ -22,7 +22,7 @@ public final class Documents {
      * The maximum total length of all documents in characters, including the empty lines added
      * before each.
      */
-    private static final int LONGEST = 10 * ClusterSpecReader.LONGEST;
+    private static final int MAX_LENGTH = 10 * ClusterSpecReader.MAX_LENGTH;
 
     private Documents() {}
 
@@ -34,7 +34,7 @@ public final class Documents {
      * @throws InvalidSpec if the text has so many documents that reading them would take too long
      */
     public static List<String> of(String yaml) {
-        if (yaml.length() > ClusterSpecReader.LONGEST) {
+        if (yaml.length() > ClusterSpecReader.MAX_LENGTH) {
             return List.of(yaml);
         }
         List<Integer> starts = new ArrayList<>();
@@ -76,7 +76,7 @@ public final class Documents {
             String text = yaml.substring(starts.get(i), end);
             if (declares.get(i)) {
                 total += lines + text.length();
-                if (total > LONGEST) {
+                if (total > MAX_LENGTH) {
                     Problems problems = new Problems("the file", false);
                     problems.add(
                             lines + 1,

@@ -10,7 +10,7 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 public final class InactiveSideFile {
 
     /** The sections that are specific to each side, and are not synchronized. */
-    private static final Set<String> OWN = Set.of("nodes", "restart", "backup");
+    private static final Set<String> SIDE_SECTIONS = Set.of("nodes", "restart", "backup");
 
     private InactiveSideFile() {}
 
@@ -19,14 +19,14 @@ public final class InactiveSideFile {
      * If these do not differ, the file is returned unchanged, including its comments.
      *
      * @param file the inactive side's cluster file
-     * @param inForce the active side's cluster file
+     * @param current the active side's cluster file
      */
-    public static String withSharedSections(String file, String inForce) {
-        MappingNode next = root(inForce);
+    public static String withSharedSections(String file, String current) {
+        MappingNode next = root(current);
         MappingNode sections = spec(next);
-        sections.getValue().removeIf(entry -> OWN.contains(YamlTree.key(entry)));
+        sections.getValue().removeIf(entry -> SIDE_SECTIONS.contains(YamlTree.key(entry)));
         spec(root(file)).getValue().stream()
-                .filter(entry -> OWN.contains(YamlTree.key(entry)))
+                .filter(entry -> SIDE_SECTIONS.contains(YamlTree.key(entry)))
                 .forEach(sections.getValue()::add);
         String renewed = YamlTree.write(next);
         return ClusterSpecReader.readStored(renewed).equals(ClusterSpecReader.readStored(file))

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /** Thrown when a cluster file is invalid. It lists all problems in the order of their lines. */
 public final class InvalidSpec extends RuntimeException {
     private static final long serialVersionUID = 1L;
-    private static final int MOST_SHOWN = 100;
+    private static final int MAX_SHOWN = 100;
 
     private final transient List<Problem> problems;
     private final transient List<Correction> corrections;
@@ -48,11 +48,11 @@ public final class InvalidSpec extends RuntimeException {
         String shown =
                 problems.stream()
                         .sorted(ORDER)
-                        .limit(MOST_SHOWN)
+                        .limit(MAX_SHOWN)
                         .map(Problem::toString)
                         .collect(Collectors.joining("\n"));
-        return problems.size() > MOST_SHOWN
-                ? shown + "\nand " + (problems.size() - MOST_SHOWN) + " more problems"
+        return problems.size() > MAX_SHOWN
+                ? shown + "\nand " + (problems.size() - MAX_SHOWN) + " more problems"
                 : shown;
     }
 

@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class MergeKeys {
 
-    private static final int LONGEST = 2 * ClusterSpecReader.LONGEST;
+    private static final int MAX_LENGTH = 2 * ClusterSpecReader.MAX_LENGTH;
 
     private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean found;
@@ -33,8 +33,8 @@ final class MergeKeys {
      * @throws YAMLException if the document's aliases make it too large to read
      */
     static boolean resolve(Node root) {
-        if (AliasExpansion.exceeds(root, LONGEST)) {
-            throw new YAMLException("its aliases expand to over " + LONGEST + " characters");
+        if (AliasExpansion.exceeds(root, MAX_LENGTH)) {
+            throw new YAMLException("its aliases expand to over " + MAX_LENGTH + " characters");
         }
         MergeKeys keys = new MergeKeys();
         keys.visit(root);

@@ -15,7 +15,7 @@ final class NodesReader {
      * The maximum length of a node name: the 63 bytes of a slot name, less {@code pgbaton_}, a
      * twelve-digit epoch and {@code _}.
      */
-    private static final int LONGEST_NAME = 63 - "pgbaton_".length() - 12 - 1;
+    private static final int MAX_NAME = 63 - "pgbaton_".length() - 12 - 1;
 
     /**
      * The application names of PostgreSQL's own programs, which are not allowed as node names. A
@@ -58,13 +58,13 @@ final class NodesReader {
     }
 
     private void checkName(String name, Section section) {
-        if (name.length() > LONGEST_NAME) {
+        if (name.length() > MAX_NAME) {
             section.reportProblem(
                     "name",
                     name.length()
                             + " characters are too long, because the node's replication slot name also includes"
                             + " the epoch; use at most "
-                            + LONGEST_NAME);
+                            + MAX_NAME);
         }
         if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
             section.reportProblem(

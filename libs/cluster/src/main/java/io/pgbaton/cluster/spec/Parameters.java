@@ -55,7 +55,7 @@ public final class Parameters {
 
     private static final Pattern NAME = Pattern.compile("[a-z_]\\w{0,62}(\\.[a-z_]\\w{0,62}){0,3}");
 
-    private static final Pattern OWN =
+    private static final Pattern RESERVED_NAMES =
             Pattern.compile(
                     "pgbaton\\..*|primary_conninfo|primary_slot_name|restore_command"
                             + "|synchronous_standby_names|default_transaction_read_only|recovery_target.*");
@@ -64,7 +64,7 @@ public final class Parameters {
     private static final Map<String, Integer> MINIMUM =
             Map.of("max_connections", 25, "max_wal_senders", 10, "max_replication_slots", 5);
 
-    private static final int LONGEST_VALUE = 2000;
+    private static final int MAX_VALUE = 2000;
 
     private Parameters() {}
 
@@ -88,7 +88,7 @@ public final class Parameters {
             String name = key.toLowerCase(Locale.ROOT);
             if (!NAME.matcher(name).matches()) {
                 section.reportProblem(key, "is not a parameter name; use one such as work_mem");
-            } else if (OWN.matcher(name).matches()) {
+            } else if (RESERVED_NAMES.matcher(name).matches()) {
                 section.reportProblem(key, "is managed by pgbaton itself; remove it");
             } else if (values.put(name, section.optional(key, "", value(name))) != null) {
                 section.reportProblem(
@@ -104,9 +104,9 @@ public final class Parameters {
         }
         return scalar -> {
             String value = scalar.getValue();
-            if (value.length() > LONGEST_VALUE || value.chars().anyMatch(Character::isISOControl)) {
+            if (value.length() > MAX_VALUE || value.chars().anyMatch(Character::isISOControl)) {
                 throw new ScalarReader.Refused(
-                        "must be one line of at most %d characters".formatted(LONGEST_VALUE));
+                        "must be one line of at most %d characters".formatted(MAX_VALUE));
             }
             if (QUOTED_LISTS.contains(name) && arguments(name, value).contains("")) {
                 throw new ScalarReader.Refused(

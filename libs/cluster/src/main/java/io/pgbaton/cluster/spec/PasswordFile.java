@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public final class PasswordFile {
 
-    private static final long LARGEST = 4096;
+    private static final long MAX_BYTES = 4096;
 
     /** Matches a line of {@code .pgpass}, or of {@code .pcppass}, which has no database field. */
     private static final Pattern WITH_HOST =
@@ -68,7 +68,7 @@ public final class PasswordFile {
                                 + "); run: chmod 0600 "
                                 + file);
             }
-            if (Files.size(file) > LARGEST) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw new UnusablePasswordFile(
                         file, "is too large to contain only the " + what + "; check the path");
             }

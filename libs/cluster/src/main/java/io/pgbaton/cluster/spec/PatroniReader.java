@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatroniReader {
 
-    private static final String NOT_HERE = "does not apply to engine: patroni; ";
+    private static final String INAPPLICABLE = "does not apply to engine: patroni; ";
 
-    private static final Map<String, String> ELSEWHERE =
+    private static final Map<String, String> INAPPLICABLE_KEYS =
             Map.of(
                     "nodes",
                     "pgbaton reads the members from Patroni's etcd keys; remove the list",
@@ -60,7 +60,8 @@ final class PatroniReader {
     private PatroniReader() {}
 
     static ClusterSpec read(String cluster, Section spec) {
-        ELSEWHERE.forEach((key, advice) -> spec.rejectInapplicable(key, NOT_HERE + advice));
+        INAPPLICABLE_KEYS.forEach(
+                (key, advice) -> spec.rejectInapplicable(key, INAPPLICABLE + advice));
         Section section = spec.optionalSection("patroni");
         Patroni patroni =
                 new Patroni(
@@ -119,7 +120,7 @@ final class PatroniReader {
     private static ClusterSpec.Credentials credentials(Section spec) {
         Section section = spec.requiredSection("credentials");
         String unused =
-                NOT_HERE
+                INAPPLICABLE
                         + "pgbaton needs only the monitor role for a Patroni cluster; remove this role";
         section.rejectInapplicable("control", unused);
         section.rejectInapplicable("replication", unused);

@@ -12,7 +12,7 @@ import org.yaml.snakeyaml.nodes.Node;
  */
 public final class ReceiverSpecReader {
 
-    private static final Path NOWHERE = Path.of("/");
+    private static final Path PLACEHOLDER_PATH = Path.of("/");
 
     private ReceiverSpecReader() {}
 
@@ -104,9 +104,9 @@ public final class ReceiverSpecReader {
 
     private static @Nullable Path file(Section section, String key, boolean required) {
         if (!required && !section.has(key)) {
-            section.optional(key, NOWHERE, ScalarReader.absolutePath());
+            section.optional(key, PLACEHOLDER_PATH, ScalarReader.absolutePath());
             return null;
         }
-        return section.required(key, NOWHERE, ScalarReader.absolutePath());
+        return section.required(key, PLACEHOLDER_PATH, ScalarReader.absolutePath());
     }
 }

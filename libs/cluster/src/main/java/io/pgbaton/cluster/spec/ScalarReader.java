@@ -22,7 +22,7 @@ interface ScalarReader<T> {
      * misspelled name or address, and would overflow the stack in the regular expressions for
      * those.
      */
-    int LONGEST_CORRECTED = 300;
+    int MAX_CORRECTED = 300;
 
     T of(ScalarNode scalar) throws Refused;
 
@@ -88,7 +88,7 @@ interface ScalarReader<T> {
             if (!shape.matcher(value).matches()) {
                 throw new Refused(
                         "\"" + abbreviate(value) + "\" is not valid; use " + expected,
-                        value.length() > LONGEST_CORRECTED ? null : plain.apply(value));
+                        value.length() > MAX_CORRECTED ? null : plain.apply(value));
             }
             return value;
         };

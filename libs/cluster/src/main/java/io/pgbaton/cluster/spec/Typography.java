@@ -17,7 +17,7 @@ final class Typography {
     private static final Pattern TAB = Pattern.compile("(?m)(^[ \\t]++)|\\t");
 
     /** Matches invisible characters, such as zero-width spaces and soft hyphens. */
-    private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}]");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}]");
 
     /** The typographic single and double quotation marks of several languages. */
     private static final String MARKS =
@@ -30,7 +30,7 @@ final class Typography {
                             .formatted(MARKS));
 
     /** Matches an unquoted IPv6 address with a port, which YAML would parse as a list. */
-    private static final Pattern SIX =
+    private static final Pattern UNQUOTED_IPV6 =
             Pattern.compile("(:[ ]{1,9})(\\[[0-9A-Fa-f:.]{2,45}]:[0-9]{1,5})(?![^\\s,}])");
 
     /** Matches a typographic dash at the start of a list item. */
@@ -42,14 +42,14 @@ final class Typography {
     private Typography() {}
 
     static String plain(String yaml) {
-        if (yaml.length() > ClusterSpecReader.LONGEST) {
+        if (yaml.length() > ClusterSpecReader.MAX_LENGTH) {
             return yaml;
         }
         String spaced =
-                BLANK.matcher(UNSEEN.matcher(FENCE.matcher(yaml).replaceAll("")).replaceAll(""))
+                BLANK.matcher(INVISIBLE.matcher(FENCE.matcher(yaml).replaceAll("")).replaceAll(""))
                         .replaceAll(" ");
         String untabbed = TAB.matcher(spaced).replaceAll(tab -> tab.group(1) == null ? " " : "$1");
         String quoted = QUOTED.matcher(untabbed).replaceAll("\"$1\"");
-        return DASH.matcher(SIX.matcher(quoted).replaceAll("$1\"$2\"")).replaceAll("$1-");
+        return DASH.matcher(UNQUOTED_IPV6.matcher(quoted).replaceAll("$1\"$2\"")).replaceAll("$1-");
     }
 }

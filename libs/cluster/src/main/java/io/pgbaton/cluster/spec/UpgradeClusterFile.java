@@ -28,7 +28,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 public record UpgradeClusterFile(int from, int to) {
 
-    private static final String USUAL_PORT = "5432";
+    private static final String DEFAULT_PORT = "5432";
 
     /** Splits a path into its directory, base name and extension. */
     private static final Pattern FILE = Pattern.compile("(.*/)(.+?)((?:\\.[a-z]+)?)");
@@ -43,7 +43,7 @@ public record UpgradeClusterFile(int from, int to) {
             MappingNode its = (MappingNode) node;
             change(its, "name", this::name);
             if (!change(its, "port", UpgradeClusterFile::adjacentPort)) {
-                add(its, "port", Tag.INT, adjacentPort(USUAL_PORT));
+                add(its, "port", Tag.INT, adjacentPort(DEFAULT_PORT));
             }
         }
         find(spec, "restart").ifPresent(restart -> words((SequenceNode) value(restart, "command")));

@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterFeed implements AutoCloseable {
 
-    private static final Duration LIST_EVERY = Duration.ofSeconds(10);
-    private static final Duration FRESH = Duration.ofSeconds(3);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_AGE = Duration.ofSeconds(3);
 
     private final Function<StoredSpec, ClusterSpec> specReader;
     private final Consumer<ClusterView> onChange;
     private final Map<String, ClusterParts> parts = new HashMap<>();
     private final Map<String, ClusterView> views = new ConcurrentHashMap<>();
     private final Map<String, Conflated<ClusterView>> outlets = new HashMap<>();
-    private final EtcdCache replica;
+    private final EtcdCache cache;
     private volatile Consumer<ClusterView> lost = view -> {};
 
     /**
@@ -75,15 +75,15 @@ public final class ClusterFeed implements AutoCloseable {
             Consumer<ClusterView> onChange) {
         this.specReader = specReader;
         this.onChange = onChange;
-        this.replica =
+        this.cache =
                 new EtcdCache(
                         store,
                         prefix,
                         new EtcdCache.Listener() {
 
                             @Override
-                            public void changed(EtcdCache.ChangeBatch news) {
-                                take(news);
+                            public void changed(EtcdCache.ChangeBatch changes) {
+                                take(changes);
                             }
 
                             @Override
@@ -106,8 +106,8 @@ public final class ClusterFeed implements AutoCloseable {
     public void start() {
         Thread.startVirtualThread(
                 () -> {
-                    Json.warmUp(ClusterParts.MOVING);
-                    replica.startSyncing(LIST_EVERY);
+                    Json.warmUp(ClusterParts.RECOVERY_TYPES);
+                    cache.startSyncing(RELIST_INTERVAL);
                 });
     }
 
@@ -125,35 +125,35 @@ public final class ClusterFeed implements AutoCloseable {
 
     /** Returns whether all keys have been read at least once. */
     public boolean loaded() {
-        return replica.loaded();
+        return cache.loaded();
     }
 
     /** Returns the time since etcd last responded, or a very long duration if it never has. */
     public Duration age() {
-        return replica.age();
+        return cache.age();
     }
 
     /** Returns whether etcd has responded within the last 3 s. */
     public boolean fresh() {
-        return age().compareTo(FRESH) < 0;
+        return age().compareTo(MAX_AGE) < 0;
     }
 
     /** Requests that all keys be read again soon. */
     public void refresh() {
-        replica.refresh();
+        cache.refresh();
     }
 
     @Override
     public void close() {
-        replica.close();
+        cache.close();
     }
 
-    private synchronized void take(EtcdCache.ChangeBatch news) {
-        if (news.anew()) {
+    private synchronized void take(EtcdCache.ChangeBatch changes) {
+        if (changes.anew()) {
             parts.values().forEach(ClusterParts::markStaleAfterDataLoss);
         }
         Set<String> changed = new LinkedHashSet<>();
-        for (KeyChange change : news.changes()) {
+        for (KeyChange change : changes.changes()) {
             Place place = Place.of(change.path());
             if (place != null
                     && partsOf(place.cluster)
@@ -165,7 +165,7 @@ public final class ClusterFeed implements AutoCloseable {
                 changed.add(place.cluster);
             }
         }
-        changed.forEach(cluster -> publish(cluster, news.revision()));
+        changed.forEach(cluster -> publish(cluster, changes.revision()));
     }
 
     private void publish(String cluster, long revision) {

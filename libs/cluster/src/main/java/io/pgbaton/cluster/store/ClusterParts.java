@@ -39,10 +39,10 @@ final class ClusterParts {
      * The keys whose cached values stay in effect if etcd loses them: the declared configuration,
      * and the topology by which clients are routed.
      */
-    private static final Set<String> LASTING = Set.of("spec", "file", "members", "topology");
+    private static final Set<String> RETAINED_KEYS = Set.of("spec", "file", "members", "topology");
 
     /** The types of the values that change during a failover or switchover. */
-    static final List<Class<?>> MOVING =
+    static final List<Class<?>> RECOVERY_TYPES =
             List.of(
                     Suspicion.class,
                     Journal.class,
@@ -97,10 +97,10 @@ final class ClusterParts {
     /**
      * Prepares for reloading after etcd has lost its data or reverted to older data. Any value that
      * etcd has now replaces the cached one. Keys that etcd lacks are dropped, except for those in
-     * {@link #LASTING}.
+     * {@link #RETAINED_KEYS}.
      */
     void markStaleAfterDataLoss() {
-        values.keySet().stream().filter(LASTING::contains).forEach(outlived::add);
+        values.keySet().stream().filter(RETAINED_KEYS::contains).forEach(outlived::add);
     }
 
     /**

@@ -16,10 +16,10 @@ public record Consent(String author, Instant at) {
      * How long a consent is valid. It expires because the state that it was based on may have
      * changed.
      */
-    private static final Duration HOLDS = Duration.ofHours(1);
+    private static final Duration VALIDITY = Duration.ofHours(1);
 
     /** Returns whether this consent is still valid. */
     public boolean validAt(Instant now) {
-        return now.isBefore(at.plus(HOLDS));
+        return now.isBefore(at.plus(VALIDITY));
     }
 }

@@ -30,14 +30,14 @@ public final class EtcdCache implements AutoCloseable {
     private static final Duration RETRY = Duration.ofMillis(250);
 
     /** The interval between checks of whether etcd responds. */
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Receives notifications on the cache's threads, and must not block them. */
     @FunctionalInterface
     public interface Listener {
 
         /** Called when keys have changed. The calls are made in order, one at a time. */
-        void changed(ChangeBatch news);
+        void changed(ChangeBatch changes);
 
         /**
          * Called when etcd has come back with older data or none, before the cache changes. This
@@ -62,10 +62,10 @@ public final class EtcdCache implements AutoCloseable {
     private final String prefix;
     private final Listener listener;
     private final KnownKeys keys = new KnownKeys();
-    private final Queue<ChangeBatch> untold = new ArrayDeque<>();
+    private final Queue<ChangeBatch> unreported = new ArrayDeque<>();
     private final Semaphore due = new Semaphore(1);
     private final AtomicLong calls = new AtomicLong();
-    private boolean telling;
+    private boolean reporting;
     private boolean onDataLoss;
 
     /** The generation number of the current watch. Late events from a closed watch are ignored. */
@@ -222,7 +222,7 @@ public final class EtcdCache implements AutoCloseable {
     private void await(Duration pause) throws InterruptedException {
         long end = System.nanoTime() + pause.toNanos();
         while (true) {
-            long slice = Math.min(LOOK.toNanos(), end - System.nanoTime());
+            long slice = Math.min(POLL_INTERVAL.toNanos(), end - System.nanoTime());
             if (slice <= 0 || due.tryAcquire(slice, TimeUnit.NANOSECONDS)) {
                 return;
             }
@@ -286,7 +286,7 @@ public final class EtcdCache implements AutoCloseable {
             }
             List<KeyChange> changes = onDataLoss ? keys.resetTo(list) : keys.apply(list);
             if (onDataLoss || !changes.isEmpty()) {
-                untold.add(new ChangeBatch(list.revision(), onDataLoss, changes));
+                unreported.add(new ChangeBatch(list.revision(), onDataLoss, changes));
             }
             onDataLoss = false;
         }
@@ -345,7 +345,7 @@ public final class EtcdCache implements AutoCloseable {
             if (applied.isEmpty()) {
                 return;
             }
-            untold.add(new ChangeBatch(applied.getFirst().modRevision(), false, applied));
+            unreported.add(new ChangeBatch(applied.getFirst().modRevision(), false, applied));
         }
         notifyListener();
     }
@@ -358,11 +358,11 @@ public final class EtcdCache implements AutoCloseable {
         while (true) {
             ChangeBatch next;
             synchronized (this) {
-                next = telling ? null : untold.poll();
+                next = reporting ? null : unreported.poll();
                 if (next == null) {
                     return;
                 }
-                telling = true;
+                reporting = true;
             }
             try {
                 listener.changed(next);
@@ -374,7 +374,7 @@ public final class EtcdCache implements AutoCloseable {
                         next.revision());
             } finally {
                 synchronized (this) {
-                    telling = false;
+                    reporting = false;
                 }
             }
         }

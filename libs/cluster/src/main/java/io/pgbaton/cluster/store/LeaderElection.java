@@ -42,7 +42,7 @@ public final class LeaderElection implements AutoCloseable {
          * Called when this process is elected. The listener should return quickly, and must check
          * the lease before every step that it takes as leader.
          */
-        void onElected(LeaderGuard fence, Lease lease);
+        void onElected(LeaderGuard leaderGuard, Lease lease);
 
         /** Called when the term ends, because the lease was lost or the election was closed. */
         void onLost();
@@ -193,14 +193,14 @@ public final class LeaderElection implements AutoCloseable {
         }
     }
 
-    private void serve(LeaderGuard fence, Lease lease) {
-        LOG.infof("elected leader key=%s token=%d", key.path(), fence.token());
+    private void serve(LeaderGuard leaderGuard, Lease lease) {
+        LOG.infof("elected leader key=%s token=%d", key.path(), leaderGuard.token());
         lease.onLost(wake::release);
-        listener.onElected(fence, lease);
-        while (!closed && lease.remaining().isPositive() && stillOurs(fence)) {
+        listener.onElected(leaderGuard, lease);
+        while (!closed && lease.remaining().isPositive() && stillOurs(leaderGuard)) {
             sleep(slowTimer);
         }
-        LOG.infof("leadership ended key=%s token=%d", key.path(), fence.token());
+        LOG.infof("leadership ended key=%s token=%d", key.path(), leaderGuard.token());
         listener.onLost();
     }
 
@@ -208,9 +208,11 @@ public final class LeaderElection implements AutoCloseable {
      * Returns whether the leader key is still the one that this process created. Returns true if
      * etcd is unavailable, because the lease ends the term in any case.
      */
-    private boolean stillOurs(LeaderGuard fence) {
+    private boolean stillOurs(LeaderGuard leaderGuard) {
         try {
-            return store.get(key).filter(k -> k.createRevision() == fence.token()).isPresent();
+            return store.get(key)
+                    .filter(k -> k.createRevision() == leaderGuard.token())
+                    .isPresent();
         } catch (StoreUnavailable e) {
             return true;
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Registration implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(Registration.class);
-    private static final Duration EVERY = Duration.ofMillis(500);
+    private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration TTL = Duration.ofSeconds(6);
 
     private final Store store;
@@ -44,7 +44,7 @@ public final class Registration implements AutoCloseable {
     }
 
     private void run() {
-        Wait.repeat(EVERY, ensured);
+        Wait.repeat(INTERVAL, ensured);
         release();
     }
 

@@ -29,14 +29,14 @@ public interface Store extends AutoCloseable {
     /**
      * Writes all changes atomically.
      *
-     * @param fence the decider's guard; null only for keys that are written by operators or by the
-     *     key's owner (spec, hold, members, applied pools)
+     * @param leaderGuard the decider's guard; null only for keys that are written by operators or
+     *     by the key's owner (spec, hold, members, applied pools)
      * @return the new mod revision; empty if the fence or an expected revision did not match, or
      *     the lease of a change no longer exists
      * @throws StoreUnavailable if no response arrived; <em>the changes may have been applied</em>,
      *     so read them back
      */
-    OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes);
+    OptionalLong commit(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes);
 
     /**
      * Watches a prefix, starting after a snapshot. Each call of {@code onChange} has all changes of

@@ -15,10 +15,10 @@ public record StoreMember(
         String name, long size, long quota, boolean learner, boolean full, boolean corrupt) {
 
     /** The percentage of the quota at which operators are warned. */
-    private static final int NEARLY = 80;
+    private static final int QUOTA_WARNING_PERCENT = 80;
 
     /** Returns whether the member's database is close to its quota, but not yet full. */
     public boolean nearQuota() {
-        return !full && quota > 0 && size / (double) quota * 100 >= NEARLY;
+        return !full && quota > 0 && size / (double) quota * 100 >= QUOTA_WARNING_PERCENT;
     }
 }

@@ -19,7 +19,7 @@ public final class UserFile {
      * The maximum file size in bytes. A user who names a device or a database by mistake gets an
      * error instead of a long wait.
      */
-    private static final int LARGEST = 16 << 20;
+    private static final int MAX_BYTES = 16 << 20;
 
     private UserFile() {}
 
@@ -65,9 +65,9 @@ public final class UserFile {
      * @throws CharacterCodingException if the content is not text
      */
     public static String read(InputStream in) throws IOException {
-        byte[] content = in.readNBytes(LARGEST + 1);
-        if (content.length > LARGEST) {
-            throw new IOException("the file is larger than " + (LARGEST >> 20) + " MiB");
+        byte[] content = in.readNBytes(MAX_BYTES + 1);
+        if (content.length > MAX_BYTES) {
+            throw new IOException("the file is larger than " + (MAX_BYTES >> 20) + " MiB");
         }
         String text = decoded(content);
         if (text.indexOf('\0') >= 0) {

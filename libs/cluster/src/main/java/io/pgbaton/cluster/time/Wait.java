@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 public final class Wait {
 
     private final Duration interval;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final LongConsumer sleep;
 
     /** One reading of what is being waited for. */
@@ -23,9 +23,9 @@ public final class Wait {
         T read() throws E;
     }
 
-    private Wait(Duration interval, LongSupplier nanos, LongConsumer sleep) {
+    private Wait(Duration interval, LongSupplier nanoTime, LongConsumer sleep) {
         this.interval = interval;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
         this.sleep = sleep;
     }
 
@@ -52,11 +52,11 @@ public final class Wait {
     /** Probes at least once, and returns the first acceptable reading, or else the last one. */
     public <T, E extends Exception> T until(
             Duration timeout, Probe<T, E> probe, Predicate<? super T> acceptable) throws E {
-        long began = nanos.getAsLong();
+        long began = nanoTime.getAsLong();
         while (true) {
             T reading = probe.read();
             if (acceptable.test(reading)
-                    || Duration.ofNanos(nanos.getAsLong() - began).compareTo(timeout) >= 0
+                    || Duration.ofNanos(nanoTime.getAsLong() - began).compareTo(timeout) >= 0
                     || Thread.currentThread().isInterrupted()) {
                 return reading;
             }

@@ -46,30 +46,31 @@ public record CertificateFlaw(Kind kind, String text) {
     /** Returns the certificate problem that caused a connection failure, if there is one. */
     public static Optional<CertificateFlaw> of(@Nullable Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
-            String said = String.valueOf(t.getMessage());
+            String output = String.valueOf(t.getMessage());
             if (t instanceof CertificateExpiredException) {
                 return found(
                         Kind.OUTSIDE_VALIDITY,
-                        "shows a certificate that has expired (%s)".formatted(said));
+                        "shows a certificate that has expired (%s)".formatted(output));
             }
             if (t instanceof CertificateNotYetValidException) {
                 return found(
                         Kind.OUTSIDE_VALIDITY,
-                        "shows a certificate that is not valid yet (%s)".formatted(said));
+                        "shows a certificate that is not valid yet (%s)".formatted(output));
             }
             if (t instanceof CertPathBuilderException) {
                 return found(Kind.UNKNOWN_CA, "shows a certificate of an unknown authority");
             }
-            if (t instanceof CertificateException && NAME.matcher(said).matches()) {
+            if (t instanceof CertificateException && NAME.matcher(output).matches()) {
                 return found(
                         Kind.WRONG_NAME,
-                        "shows a certificate for another name (%s)".formatted(said));
+                        "shows a certificate for another name (%s)".formatted(output));
             }
-            if (t instanceof SSLException && said.contains(ALERT)) {
+            if (t instanceof SSLException && output.contains(ALERT)) {
                 return found(
                         Kind.CLIENT_REJECTED,
                         "does not take this client's certificate (%s)"
-                                .formatted(said.substring(said.indexOf(ALERT) + ALERT.length())));
+                                .formatted(
+                                        output.substring(output.indexOf(ALERT) + ALERT.length())));
             }
         }
         return Optional.empty();

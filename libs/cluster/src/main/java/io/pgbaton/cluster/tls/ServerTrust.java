@@ -37,7 +37,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
      */
     private static final Map<Path, Parsed> PARSED = new ConcurrentHashMap<>();
 
-    private static final long LARGEST_CACHED = 1 << 20;
+    private static final long MAX_CACHED = 1 << 20;
 
     private record Parsed(String content, X509ExtendedTrustManager manager) {}
 
@@ -81,7 +81,7 @@ final class ServerTrust extends X509ExtendedTrustManager {
     /** Returns a file's bytes as text, or null if it cannot be cached. */
     private static @Nullable String content(Path file) {
         try {
-            return Files.isRegularFile(file) && Files.size(file) <= LARGEST_CACHED
+            return Files.isRegularFile(file) && Files.size(file) <= MAX_CACHED
                     ? Files.readString(file, StandardCharsets.ISO_8859_1)
                     : null;
         } catch (IOException e) {

@@ -81,10 +81,10 @@ class ConnectionStringTest {
                 "host=db usr=secret | keyword usr",
                 "host=db gssencmode=require | GSSAPI encryption is not supported",
             })
-    void shouldReportErrorsWithoutRevealingThePassword(String text, String said) {
+    void shouldReportErrorsWithoutRevealingThePassword(String text, String output) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConnectionString.parse(text, Map.of()))
-                .withMessageContaining(said)
+                .withMessageContaining(output)
                 .withMessageNotContaining("secret");
     }
 
@@ -139,17 +139,17 @@ class ConnectionStringTest {
                 "[shop]~gssencmode=require | GSSAPI",
                 "[shops]~host=secret | is not defined",
             })
-    void shouldRefuseAServiceThatCannotBeUsed(String lines, String said, @TempDir Path folder)
+    void shouldRefuseAServiceThatCannotBeUsed(String lines, String output, @TempDir Path directory)
             throws IOException {
         // Given
-        Files.writeString(folder.resolve("pg_service.conf"), lines.replace('~', '\n'));
+        Files.writeString(directory.resolve("pg_service.conf"), lines.replace('~', '\n'));
         Map<String, String> environment =
-                Map.of("HOME", folder.toString(), "PGSYSCONFDIR", folder.toString());
+                Map.of("HOME", directory.toString(), "PGSYSCONFDIR", directory.toString());
 
         // Then
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConnectionString.parse("host=db service=shop", environment))
-                .withMessageContaining(said)
+                .withMessageContaining(output)
                 .withMessageNotContaining("secret");
     }
 

@@ -25,14 +25,14 @@ class ForkTest {
     })
     void shouldBeReachedByWalThatHasEveryCompleteRecord(int timeline, long end, boolean reached) {
         // Given
-        WalPosition log =
+        WalPosition position =
                 new WalPosition(
                         new Marker(new Epoch(1), "pg1", new Lsn(1)),
                         new TimelineHistory(timeline, List.of()),
                         new Lsn(end));
 
         // When
-        boolean now = fork.isReachedBy(log);
+        boolean now = fork.isReachedBy(position);
 
         // Then
         assertThat(now).isEqualTo(reached);

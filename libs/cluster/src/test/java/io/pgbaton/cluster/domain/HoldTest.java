@@ -16,14 +16,14 @@ class HoldTest {
         Hold hold = new Hold(Hold.Kind.AFTER_FAILOVER, "pgbaton", "why", NOW, NOW.plusSeconds(9));
 
         // When
-        List<Boolean> inForce =
+        List<Boolean> current =
                 List.of(
                         hold.isActiveAt(NOW),
                         hold.isActiveAt(NOW.plusMillis(8999)),
                         hold.isActiveAt(NOW.plusSeconds(9)));
 
         // Then
-        assertThat(inForce).containsExactly(true, true, false);
+        assertThat(current).containsExactly(true, true, false);
     }
 
     @Test
@@ -32,9 +32,9 @@ class HoldTest {
         Hold hold = new Hold(Hold.Kind.OPERATOR, "ann", "disk swap", NOW, null);
 
         // When
-        boolean inForce = hold.isActiveAt(NOW.plusSeconds(1_000_000_000));
+        boolean current = hold.isActiveAt(NOW.plusSeconds(1_000_000_000));
 
         // Then
-        assertThat(inForce).isTrue();
+        assertThat(current).isTrue();
     }
 }

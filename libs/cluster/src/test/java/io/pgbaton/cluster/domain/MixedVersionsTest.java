@@ -77,11 +77,17 @@ class MixedVersionsTest {
 
     @ParameterizedTest
     @CsvSource({"cannot go on: the disk is full, true", "is being cloned, false"})
-    void shouldRecognizeABlockedUpgradeOfANode(String doing, boolean stuck) {
+    void shouldRecognizeABlockedUpgradeOfANode(String activity, boolean stuck) {
         // Given
         UpgradeProgress node =
                 new UpgradeProgress(
-                        "b", "id", UpgradeProgress.Step.WORKING, null, doing, null, Instant.EPOCH);
+                        "b",
+                        "id",
+                        UpgradeProgress.Step.WORKING,
+                        null,
+                        activity,
+                        null,
+                        Instant.EPOCH);
 
         // When, then
         assertThat(node.stuck()).isEqualTo(stuck);

@@ -33,10 +33,10 @@ class RejoinTest {
                 new Rejoin("pg1", new Epoch(4), Rejoin.How.REWOUND, lost, Instant.EPOCH, false);
 
         // When
-        Rejoin told = rejoin.asTold();
+        Rejoin reported = rejoin.asTold();
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(
                         new Rejoin(
                                 "pg1",

@@ -67,15 +67,15 @@ class UnfollowedEpochTest {
     @Test
     void shouldReturnTheRuleWhoseVotersMustAcknowledgeTheMarker() {
         // Given
-        QuorumRule inForce = rule(3, "pg1", 1);
+        QuorumRule current = rule(3, "pg1", 1);
         Journal promoting = chosen(4, "pg2", 1);
         Journal readopting = begun(4).withPhase(RecoveryPhase.READOPTING);
 
         // Then
-        assertThat(promoting.markerRule(inForce)).isEmpty();
-        assertThat(promoting.withPhase(RecoveryPhase.SEALING).markerRule(inForce))
+        assertThat(promoting.markerRule(current)).isEmpty();
+        assertThat(promoting.withPhase(RecoveryPhase.SEALING).markerRule(current))
                 .contains(rule(4, "pg2", 1));
-        assertThat(readopting.markerRule(inForce)).contains(inForce);
+        assertThat(readopting.markerRule(current)).contains(current);
     }
 
     private static EpochRecord givenUp(long epoch, String candidate, int n, RecoveryPhase phase) {

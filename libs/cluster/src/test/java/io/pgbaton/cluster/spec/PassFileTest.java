@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class PassFileTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @ParameterizedTest
     @CsvSource(
@@ -34,7 +34,7 @@ class PassFileTest {
     void shouldFindTheRolesPasswordOnTheClustersNodes(String line, String password)
             throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("pgpass"), line + "\n");
+        Path file = Files.writeString(directory.resolve("pgpass"), line + "\n");
         ClusterSpec.Node node = new ClusterSpec.Node("pg1", "10.0.0.1", 5432, "eu", 100, true);
 
         // When, Then

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordFileTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void shouldReadTheFirstLine() throws IOException {
@@ -87,7 +87,7 @@ class PasswordFileTest {
     @Test
     void shouldSuggestARemedyForAMissingFile() {
         // Given
-        Path file = folder.resolve("none");
+        Path file = directory.resolve("none");
 
         // When / Then
         assertThatThrownBy(() -> PasswordFile.read(file))
@@ -120,7 +120,7 @@ class PasswordFileTest {
     }
 
     private Path file(String name, String content, String mode) throws IOException {
-        Path file = Files.writeString(folder.resolve(name), content);
+        Path file = Files.writeString(directory.resolve(name), content);
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 }

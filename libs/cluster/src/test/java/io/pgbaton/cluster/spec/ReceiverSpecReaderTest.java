@@ -57,11 +57,11 @@ class ReceiverSpecReaderTest {
                 "[orders] | [] | on-call.yaml:8: spec.clusters: is empty; remove the key to receive the alerts of all clusters",
                 "clusters: | cluster: | on-call.yaml:8: spec.cluster: unknown key; did you mean clusters?",
             })
-    void shouldReportErrorsWithTheirLocation(String right, String wrong, String said) {
+    void shouldReportErrorsWithTheirLocation(String right, String wrong, String output) {
         assertThatThrownBy(
                         () -> ReceiverSpecReader.read(FILE.replace(right, wrong), "on-call.yaml"))
                 .isInstanceOf(InvalidSpec.class)
-                .hasMessageContaining(said);
+                .hasMessageContaining(output);
     }
 
     /** PagerDuty uses the same URL for all customers. */

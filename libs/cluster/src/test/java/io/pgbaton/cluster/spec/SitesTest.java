@@ -77,13 +77,13 @@ class SitesTest {
                 "engine: streaming | engine: patroni | two sites are supported only with engine: streaming"
             },
             quoteCharacter = '`')
-    void shouldRefuseSitesThatCannotWork(String good, String bad, String told) {
+    void shouldRefuseSitesThatCannotWork(String good, String bad, String reported) {
         // Given
         String yaml = ClusterFiles.twoSitesText("").replace(good, bad);
 
         // When, Then
         assertThatThrownBy(() -> ClusterSpecReader.read(yaml, "a test"))
                 .isInstanceOf(InvalidSpec.class)
-                .hasMessageContaining(told);
+                .hasMessageContaining(reported);
     }
 }

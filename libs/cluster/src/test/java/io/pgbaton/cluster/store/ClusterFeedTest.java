@@ -28,8 +28,8 @@ class ClusterFeedTest {
     private static final Instant NOW = Instant.parse("2026-11-21T09:30:00Z");
 
     private final MemoryStore store = new MemoryStore();
-    private final List<ClusterView> told = new CopyOnWriteArrayList<>();
-    private final ClusterFeed feed = new ClusterFeed(store, ClusterFeedTest::parse, told::add);
+    private final List<ClusterView> reported = new CopyOnWriteArrayList<>();
+    private final ClusterFeed feed = new ClusterFeed(store, ClusterFeedTest::parse, reported::add);
 
     @AfterEach
     void close() {
@@ -84,8 +84,8 @@ class ClusterFeedTest {
         store.put(Key.spec("orders"), new StoredSpec("v1", "me", NOW));
 
         // Then
-        await().untilAsserted(() -> assertThat(told).hasSize(1));
-        assertThat(told.getFirst().spec()).extracting(ClusterSpec::name).isEqualTo("v1");
+        await().untilAsserted(() -> assertThat(reported).hasSize(1));
+        assertThat(reported.getFirst().spec()).extracting(ClusterSpec::name).isEqualTo("v1");
     }
 
     @Test
@@ -191,7 +191,7 @@ class ClusterFeedTest {
 
         // Then
         assertThat(feed.views()).isEmpty();
-        await().untilAsserted(() -> assertThat(told.getLast().decider()).isNull());
+        await().untilAsserted(() -> assertThat(reported.getLast().decider()).isNull());
     }
 
     @Test

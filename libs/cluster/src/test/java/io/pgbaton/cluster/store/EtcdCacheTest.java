@@ -21,11 +21,11 @@ class EtcdCacheTest {
 
     private final MemoryStore store = new MemoryStore();
     private final Heard heard = new Heard();
-    private final EtcdCache replica = new EtcdCache(store, "/test/", heard);
+    private final EtcdCache etcdCache = new EtcdCache(store, "/test/", heard);
 
     @AfterEach
     void close() {
-        replica.close();
+        etcdCache.close();
     }
 
     @Test
@@ -34,17 +34,17 @@ class EtcdCacheTest {
         store.put(A, "1").put(key("/other", "x"), "no");
 
         // When
-        replica.startSyncing(LONG);
-        await().until(replica::isReachable);
+        etcdCache.startSyncing(LONG);
+        await().until(etcdCache::isReachable);
         store.put(B, "1");
         store.delete(A);
 
         // Then
-        assertThat(heard.told).containsExactly("a=\"1\"", "b=\"1\"", "a=null");
-        assertThat(replica.entriesUnder("/test/"))
+        assertThat(heard.reported).containsExactly("a=\"1\"", "b=\"1\"", "a=null");
+        assertThat(etcdCache.entriesUnder("/test/"))
                 .extracting(RawEntry::path)
                 .containsExactly(B.path());
-        assertThat(replica.entryAt(A.path())).isEmpty();
+        assertThat(etcdCache.entryAt(A.path())).isEmpty();
     }
 
     @Test
@@ -67,7 +67,7 @@ class EtcdCacheTest {
     @Test
     void shouldDeliverEachKeyInOrderWhenListingsAndTheWatchRunConcurrently() throws Exception {
         // Given
-        replica.read();
+        etcdCache.read();
         Thread writer =
                 Thread.startVirtualThread(
                         () -> {
@@ -79,14 +79,14 @@ class EtcdCacheTest {
 
         // When
         while (writer.isAlive()) {
-            replica.read();
+            etcdCache.read();
         }
         writer.join();
-        replica.read();
+        etcdCache.read();
 
         // Then
-        assertThat(heard.told).isSorted().doesNotHaveDuplicates().endsWith("a=\"104999\"");
-        assertThat(heard.atOnce).isEqualTo(1);
+        assertThat(heard.reported).isSorted().doesNotHaveDuplicates().endsWith("a=\"104999\"");
+        assertThat(heard.immediately).isEqualTo(1);
         assertThat(heard.losses).hasValue(0);
     }
 
@@ -98,60 +98,60 @@ class EtcdCacheTest {
     void shouldReportDataLossUntilTheListenerHasHandledIt() {
         // Given
         store.put(A, "1").put(B, "1");
-        replica.read();
+        etcdCache.read();
         store.lose();
         store.put(A, "2");
-        heard.trouble = 2;
+        heard.problem = 2;
 
         // When
-        boolean first = replica.read();
+        boolean first = etcdCache.read();
         store.put(B, "9").put(B, "10").put(B, "11");
-        boolean second = replica.read();
+        boolean second = etcdCache.read();
 
         // Then
         assertThat(first || second).isFalse();
-        assertThat(replica.entryAt(A.path())).get().extracting(RawEntry::json).isEqualTo("\"1\"");
-        assertThat(replica.read()).isTrue();
+        assertThat(etcdCache.entryAt(A.path())).get().extracting(RawEntry::json).isEqualTo("\"1\"");
+        assertThat(etcdCache.read()).isTrue();
         assertThat(heard.losses).hasValue(3);
-        assertThat(heard.told).endsWith("a=\"2\"", "b=\"11\"");
+        assertThat(heard.reported).endsWith("a=\"2\"", "b=\"11\"");
         store.put(A, "3");
-        assertThat(heard.told).endsWith("a=\"3\"");
+        assertThat(heard.reported).endsWith("a=\"3\"");
     }
 
     @Test
     void shouldKeepItsContentWhileEtcdIsDownAndCatchUpImmediately() {
         // Given
         store.put(A, "1");
-        replica.startSyncing(LONG);
-        await().until(replica::isReachable);
+        etcdCache.startSyncing(LONG);
+        await().until(etcdCache::isReachable);
         store.mute(true);
 
         // When
         store.away(true);
-        await().until(() -> !replica.isReachable());
+        await().until(() -> !etcdCache.isReachable());
         store.put(B, "1");
-        assertThat(replica.entryAt(A.path())).isPresent();
-        assertThat(replica.loaded()).isTrue();
+        assertThat(etcdCache.entryAt(A.path())).isPresent();
+        assertThat(etcdCache.loaded()).isTrue();
         store.away(false);
 
         // Then
-        await().until(() -> replica.entryAt(B.path()).isPresent());
-        assertThat(replica.isReachable()).isTrue();
+        await().until(() -> etcdCache.entryAt(B.path()).isPresent());
+        assertThat(etcdCache.isReachable()).isTrue();
     }
 
     @Test
     void shouldReportThatItMayBeStaleUntilItHasReadAgain() {
         // Given
-        replica.read();
-        assertThat(replica.current()).isTrue();
+        etcdCache.read();
+        assertThat(etcdCache.current()).isTrue();
 
         // When
         store.reset();
 
         // Then
-        assertThat(replica.current()).isFalse();
-        replica.readIfDue(LONG);
-        assertThat(replica.current()).isTrue();
+        assertThat(etcdCache.current()).isFalse();
+        etcdCache.readIfDue(LONG);
+        assertThat(etcdCache.current()).isTrue();
     }
 
     @Test
@@ -159,67 +159,67 @@ class EtcdCacheTest {
         // Given
         store.mute(true);
         store.put(A, "1");
-        replica.readIfDue(LONG);
+        etcdCache.readIfDue(LONG);
         store.put(A, "2");
 
         // When
-        replica.readIfDue(LONG);
-        List<String> early = List.copyOf(heard.told);
-        replica.readIfDue(Duration.ZERO);
+        etcdCache.readIfDue(LONG);
+        List<String> early = List.copyOf(heard.reported);
+        etcdCache.readIfDue(Duration.ZERO);
 
         // Then
         assertThat(early).containsExactly("a=\"1\"");
-        assertThat(heard.told).endsWith("a=\"2\"");
+        assertThat(heard.reported).endsWith("a=\"2\"");
     }
 
     @Test
     void shouldDeliverNothingOnceClosed() {
         // Given
         store.away(true);
-        replica.startSyncing(LONG);
+        etcdCache.startSyncing(LONG);
         await().until(() -> heard.looks.get() > 2);
 
         // When
-        replica.close();
+        etcdCache.close();
         store.away(false);
 
         // Then: if the cache's thread were still running, it would retry every 250 ms
         int looks = heard.looks.get() + 1;
         await().during(Duration.ofMillis(800)).until(() -> heard.looks.get() <= looks);
-        assertThat(heard.told).isEmpty();
+        assertThat(heard.reported).isEmpty();
     }
 
     private static Key<String> key(String name) {
         return key("/test", name);
     }
 
-    private static Key<String> key(String folder, String name) {
-        return new Key<>(folder + "/" + name, String.class);
+    private static Key<String> key(String directory, String name) {
+        return new Key<>(directory + "/" + name, String.class);
     }
 
     private static final class Heard implements EtcdCache.Listener {
 
-        private final List<String> told = new CopyOnWriteArrayList<>();
+        private final List<String> reported = new CopyOnWriteArrayList<>();
         private final AtomicInteger losses = new AtomicInteger();
         private final AtomicInteger looks = new AtomicInteger();
         private final AtomicInteger inside = new AtomicInteger();
-        private volatile int atOnce;
-        private volatile int trouble;
+        private volatile int immediately;
+        private volatile int problem;
 
         @Override
-        public void changed(EtcdCache.ChangeBatch news) {
-            atOnce = Math.max(atOnce, inside.incrementAndGet());
+        public void changed(EtcdCache.ChangeBatch changes) {
+            immediately = Math.max(immediately, inside.incrementAndGet());
             List<String> lines = new ArrayList<>();
-            for (KeyChange change : news.changes()) {
+            for (KeyChange change : changes.changes()) {
                 lines.add(change.path().substring("/test/".length()) + "=" + change.json());
             }
-            told.addAll(lines);
+            reported.addAll(lines);
             inside.decrementAndGet();
         }
 
         @Override
         public void lost() {
-            if (losses.incrementAndGet() <= trouble) {
+            if (losses.incrementAndGet() <= problem) {
                 throw new StoreUnavailable("away", null);
             }
         }

@@ -151,9 +151,9 @@ class LeaderElectionTest {
         private final List<Optional<LeaderGuard>> lost = new CopyOnWriteArrayList<>();
 
         @Override
-        public void onElected(LeaderGuard fence, Lease lease) {
+        public void onElected(LeaderGuard leaderGuard, Lease lease) {
             assertThat(lease.remaining()).isPositive();
-            elected.add(fence);
+            elected.add(leaderGuard);
         }
 
         @Override

@@ -146,17 +146,18 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public synchronized OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
+    public synchronized OptionalLong commit(
+            @Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
         answer();
         return switch (faults.isEmpty() ? Fault.NONE : faults.remove()) {
-            case NONE -> apply(fence, changes);
+            case NONE -> apply(leaderGuard, changes);
             case LOST -> throw new StoreUnavailable("the request was lost", null);
             case ANSWER_LOST -> {
-                apply(fence, changes);
+                apply(leaderGuard, changes);
                 throw new StoreUnavailable("the answer was lost", null);
             }
             case LATE -> {
-                afterReads(1, () -> apply(fence, changes));
+                afterReads(1, () -> apply(leaderGuard, changes));
                 throw new StoreUnavailable("the request is late", null);
             }
         };
@@ -215,8 +216,10 @@ public final class MemoryStore implements Store {
         }
     }
 
-    private OptionalLong apply(@Nullable LeaderGuard fence, List<Change<?>> changes) {
-        boolean fenced = fence == null || createRevision(fence.key().path()) == fence.token();
+    private OptionalLong apply(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
+        boolean fenced =
+                leaderGuard == null
+                        || createRevision(leaderGuard.key().path()) == leaderGuard.token();
         if (!fenced || !changes.stream().allMatch(this::holds)) {
             return OptionalLong.empty();
         }

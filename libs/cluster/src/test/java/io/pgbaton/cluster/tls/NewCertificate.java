@@ -18,15 +18,15 @@ public final class NewCertificate {
 
     private static final String ALIAS = "server";
 
-    private final Path folder;
+    private final Path directory;
     private final String name;
     private final KeyStore store;
 
-    public NewCertificate(Path folder, String name)
+    public NewCertificate(Path directory, String name)
             throws IOException, InterruptedException, GeneralSecurityException {
-        this.folder = folder;
+        this.directory = directory;
         this.name = name;
-        Path file = folder.resolve(name + ".p12");
+        Path file = directory.resolve(name + ".p12");
         Process keytool =
                 new ProcessBuilder(
                                 List.of(
@@ -49,9 +49,9 @@ public final class NewCertificate {
                                         file.toString()))
                         .redirectErrorStream(true)
                         .start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (keytool.waitFor() != 0) {
-            throw new IOException(said);
+            throw new IOException(output);
         }
         store = KeyStore.getInstance("PKCS12");
         try (InputStream made = Files.newInputStream(file)) {
@@ -80,6 +80,6 @@ public final class NewCertificate {
                                 what,
                                 Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
                                         .encodeToString(content));
-        return Files.writeString(folder.resolve(name + ending), text);
+        return Files.writeString(directory.resolve(name + ending), text);
     }
 }

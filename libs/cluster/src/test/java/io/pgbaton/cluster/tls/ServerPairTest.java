@@ -9,15 +9,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerPairTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldAcceptACertificateOnlyWithItsOwnKey() throws Exception {
         // Given
-        NewCertificate own = new NewCertificate(folder, "own");
+        NewCertificate own = new NewCertificate(directory, "own");
         Path certificate = own.certificate();
         Path key = own.key();
-        Path other = new NewCertificate(folder, "other").key();
+        Path other = new NewCertificate(directory, "other").key();
 
         // When
         ServerPair read = ServerPair.read(certificate, key);

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TlsFilesTest {
 
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @Test
     void shouldReportAMissingCaFile() {
-        Path missing = folder.resolve("ca.crt");
+        Path missing = directory.resolve("ca.crt");
 
         assertThatExceptionOfType(UnusablePem.class)
                 .isThrownBy(() -> new TlsFiles(missing, null, null).trustManager())
@@ -31,7 +31,7 @@ class TlsFilesTest {
 
     @Test
     void shouldReportACaFileThatIsNotACertificate() throws IOException {
-        Path other = Files.writeString(folder.resolve("ca.crt"), "password\n");
+        Path other = Files.writeString(directory.resolve("ca.crt"), "password\n");
 
         assertThatExceptionOfType(UnusablePem.class)
                 .isThrownBy(() -> new TlsFiles(other, null, null).trustManager())
@@ -45,8 +45,8 @@ class TlsFilesTest {
     @Test
     void shouldTrustTheSystemCasIfNoCaIsConfigured() throws Exception {
         // Given
-        Path own = new NewCertificate(folder, "own").certificate();
-        Path other = new NewCertificate(folder, "other").certificate();
+        Path own = new NewCertificate(directory, "own").certificate();
+        Path other = new NewCertificate(directory, "other").certificate();
         X509Certificate[] shown = PemFile.certificates(own).toArray(X509Certificate[]::new);
 
         // When
@@ -66,7 +66,7 @@ class TlsFilesTest {
     @Test
     void shouldReadCertificatesInUtf16() throws Exception {
         // Given
-        Path pem = new NewCertificate(folder, "own").certificate();
+        Path pem = new NewCertificate(directory, "own").certificate();
         Files.write(pem, ("\ufeff" + Files.readString(pem)).getBytes(StandardCharsets.UTF_16LE));
 
         // When, Then
@@ -77,7 +77,7 @@ class TlsFilesTest {
     void shouldExplainHowToConvertAKeyWithTraditionalEncryption() throws IOException {
         Path key =
                 Files.writeString(
-                        folder.resolve("old.key"),
+                        directory.resolve("old.key"),
                         "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nMII=\n-----END RSA PRIVATE KEY-----\n");
 
         assertThatExceptionOfType(UnusablePem.class)
@@ -88,10 +88,10 @@ class TlsFilesTest {
     @Test
     void shouldReadAKeyAndItsCertificateFromOneFile() throws Exception {
         // Given
-        NewCertificate own = new NewCertificate(folder, "own");
+        NewCertificate own = new NewCertificate(directory, "own");
         Path both =
                 Files.writeString(
-                        folder.resolve("both.pem"),
+                        directory.resolve("both.pem"),
                         Files.readString(own.key()) + Files.readString(own.certificate()));
 
         // When, Then
@@ -101,19 +101,19 @@ class TlsFilesTest {
     @Test
     void shouldRefuseEveryTruncationOfAKey() throws Exception {
         // Given
-        byte[] whole = PemFile.key(new NewCertificate(folder, "own").key()).getEncoded();
+        byte[] whole = PemFile.key(new NewCertificate(directory, "own").key()).getEncoded();
 
         // When, Then
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
             assertThatExceptionOfType(UnusablePem.class)
-                    .isThrownBy(() -> PrivateKeys.decode(folder, part, null));
+                    .isThrownBy(() -> PrivateKeys.decode(directory, part, null));
         }
     }
 
     @Test
     void shouldRefuseACertificateWithoutItsKey() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new TlsFiles(null, folder.resolve("a.crt"), null));
+                .isThrownBy(() -> new TlsFiles(null, directory.resolve("a.crt"), null));
     }
 }

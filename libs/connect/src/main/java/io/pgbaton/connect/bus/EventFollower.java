@@ -83,21 +83,21 @@ public final class EventFollower implements AutoCloseable {
     }
 
     private void run() {
-        boolean told = false;
+        boolean reported = false;
         while (!closed) {
             try {
                 Consumer<String, byte[]> consumer = consumers.get();
                 try {
                     positions.assign(consumer);
                     contactAt = System.nanoTime();
-                    told = false;
+                    reported = false;
                     follow(consumer);
                 } finally {
                     close(consumer);
                 }
             } catch (KafkaException e) {
-                if (!told && !closed) {
-                    told = true;
+                if (!reported && !closed) {
+                    reported = true;
                     LOG.warnf(
                             "cannot read events from Kafka, retrying reason=%s",
                             KafkaFailures.of(e));

@@ -44,7 +44,7 @@ public final class EventPublisher implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(EventPublisher.class);
     private static final int CAPACITY = 10_000;
     private static final int IN_FLIGHT = 500;
-    private static final Duration LEISURE = Duration.ofMillis(500);
+    private static final Duration DEFERRAL = Duration.ofMillis(500);
     private static final Duration IDLE = Duration.ofSeconds(1);
     private static final Duration BACKOFF = Duration.ofMillis(200);
     private static final Duration RENEW_AFTER = Duration.ofSeconds(60);
@@ -84,11 +84,11 @@ public final class EventPublisher implements AutoCloseable {
             Supplier<Producer<String, byte[]>> producers,
             Supplier<Topics.State> ensureTopics,
             boolean configured,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         this.source = source;
         this.producers = producers;
         this.configured = configured;
-        this.topics = new TopicGate(ensureTopics, outbox, nanos);
+        this.topics = new TopicGate(ensureTopics, outbox, nanoTime);
         this.thread = Thread.ofVirtual().name("event-publisher").start(this::run);
     }
 
@@ -113,7 +113,7 @@ public final class EventPublisher implements AutoCloseable {
      * event with the same subject replaces it first.
      */
     public void publishBatched(Event event) {
-        outbox.addDeferred(Envelope.of(source, Instant.now(), event), LEISURE);
+        outbox.addDeferred(Envelope.of(source, Instant.now(), event), DEFERRAL);
     }
 
     /** Signs every event that is sent from now on. */

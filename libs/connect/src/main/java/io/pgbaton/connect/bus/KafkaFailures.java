@@ -18,10 +18,10 @@ public final class KafkaFailures {
         if (flaw != null) {
             return "the broker " + flaw;
         }
-        Throwable told = failure;
-        while (told.getClass() == KafkaException.class && told.getCause() != null) {
-            told = told.getCause();
+        Throwable reported = failure;
+        while (reported.getClass() == KafkaException.class && reported.getCause() != null) {
+            reported = reported.getCause();
         }
-        return String.valueOf(told.getMessage());
+        return String.valueOf(reported.getMessage());
     }
 }

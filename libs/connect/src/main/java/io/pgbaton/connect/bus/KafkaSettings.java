@@ -26,7 +26,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class KafkaSettings {
 
     private static final int REQUEST_MILLIS = 1_000;
-    private static final int LONGEST_REQUEST_MILLIS = 600_000;
+    private static final int MAX_REQUEST_MILLIS = 600_000;
 
     private KafkaSettings() {}
 
@@ -90,7 +90,7 @@ public final class KafkaSettings {
         return Math.clamp(
                 (Long) ConfigDef.parseType(name, wanted.toString(), ConfigDef.Type.LONG),
                 REQUEST_MILLIS,
-                LONGEST_REQUEST_MILLIS);
+                MAX_REQUEST_MILLIS);
     }
 
     private static int scaled(Brokers brokers, long usualMillis) {

@@ -25,7 +25,7 @@ final class Outbox {
     private final TreeMap<Long, Envelope> observations = new TreeMap<>();
 
     /** The sequence number of the latest low-priority event of each subject. */
-    private final Map<Subject, Long> leisurely = new HashMap<>();
+    private final Map<Subject, Long> deferred = new HashMap<>();
 
     /**
      * The events of topics that are currently unusable, kept apart so that they do not block other
@@ -87,7 +87,7 @@ final class Outbox {
     synchronized void addDeferred(Envelope envelope, Duration atMost) {
         Event event = envelope.data();
         Long older =
-                leisurely.put(
+                deferred.put(
                         new Subject(event.getClass(), event.cluster(), event.subject()),
                         ++sequence);
         if (older != null && older > dueUpTo) {

@@ -19,11 +19,11 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 final class PartitionPositions {
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final Set<Topic> topics;
     private final Map<TopicPartition, Long> next = new HashMap<>();
-    private long lookedAt;
+    private long checkedAt;
 
     PartitionPositions(Set<Topic> topics) {
         this.topics = Set.copyOf(topics);
@@ -45,7 +45,7 @@ final class PartitionPositions {
         next.putAll(first ? consumer.endOffsets(unknown) : consumer.beginningOffsets(unknown));
         consumer.assign(partitions);
         partitions.forEach(p -> consumer.seek(p, next.getOrDefault(p, 0L)));
-        lookedAt = System.nanoTime();
+        checkedAt = System.nanoTime();
     }
 
     /** Advances the partition's offset past a record that has been read. */
@@ -55,8 +55,8 @@ final class PartitionPositions {
 
     /** Checks for new partitions, at most every ten seconds, and assigns them to the consumer. */
     void update(Consumer<?, ?> consumer) {
-        if (System.nanoTime() - lookedAt > LOOK_EVERY.toNanos()) {
-            lookedAt = System.nanoTime();
+        if (System.nanoTime() - checkedAt > POLL_INTERVAL.toNanos()) {
+            checkedAt = System.nanoTime();
             if (!find(consumer).equals(consumer.assignment())) {
                 assign(consumer);
             }

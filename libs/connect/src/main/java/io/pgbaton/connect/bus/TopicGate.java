@@ -25,7 +25,7 @@ final class TopicGate {
 
     private final Supplier<Topics.State> topics;
     private final Outbox outbox;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
 
     /** The topics that Kafka rejects, each with the reason; null until Kafka first responds. */
     private @Nullable Map<Topic, String> refused;
@@ -37,12 +37,12 @@ final class TopicGate {
      *
      * @param topics creates the missing topics and returns the state of all topics
      * @param outbox the queue that holds back the events of rejected topics
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    TopicGate(Supplier<Topics.State> topics, Outbox outbox, LongSupplier nanos) {
+    TopicGate(Supplier<Topics.State> topics, Outbox outbox, LongSupplier nanoTime) {
         this.topics = topics;
         this.outbox = outbox;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -54,11 +54,11 @@ final class TopicGate {
     Optional<String> check(boolean failing) {
         if (refused != null
                 && ((refused.isEmpty() && !failing)
-                        || nanos.getAsLong() - checkedAt < RECHECK.toNanos())) {
+                        || nanoTime.getAsLong() - checkedAt < RECHECK.toNanos())) {
             return Optional.empty();
         }
         Topics.State state = topics.get();
-        checkedAt = nanos.getAsLong();
+        checkedAt = nanoTime.getAsLong();
         switch (state) {
             case Topics.State.Checked(Map<Topic, String> now) -> update(now);
             case Topics.State.Unreachable(String reason) -> {

@@ -17,7 +17,7 @@ final class TopicRetention {
     /**
      * The settings that, if set on the topic itself, show that an administrator has configured it.
      */
-    private static final List<String> DELIBERATE =
+    private static final List<String> EXPLICIT_SETTINGS =
             List.of(
                     TopicConfig.CLEANUP_POLICY_CONFIG,
                     TopicConfig.RETENTION_MS_CONFIG,
@@ -47,7 +47,7 @@ final class TopicRetention {
      */
     static boolean needsSetting(Topic topic, Config current) {
         boolean deliberate =
-                DELIBERATE.stream()
+                EXPLICIT_SETTINGS.stream()
                         .map(current::get)
                         .filter(Objects::nonNull)
                         .anyMatch(

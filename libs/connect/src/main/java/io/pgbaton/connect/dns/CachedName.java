@@ -27,7 +27,7 @@ final class CachedName {
     /**
      * The time after which a DNS lookup counts as unanswered and the fallback addresses are used.
      */
-    static final Duration PATIENCE = Duration.ofMillis(500);
+    static final Duration TIMEOUT = Duration.ofMillis(500);
 
     /**
      * The maximum number of concurrent lookups of one name. The system resolver waits 5 s for a
@@ -45,7 +45,7 @@ final class CachedName {
     private final String name;
     private final Lookup lookup;
     private final Executor executor;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final List<CompletableFuture<List<InetAddress>>> waiting = new ArrayList<>();
 
     private Consumer<List<InetAddress>> onChange = _ -> {};
@@ -54,7 +54,7 @@ final class CachedName {
     private @Nullable UnknownHostException failure;
     private int running;
     private boolean started;
-    private final Backoff retries = new Backoff(PATIENCE, REFRESH_IN_USE);
+    private final Backoff retries = new Backoff(TIMEOUT, REFRESH_IN_USE);
     private Duration refreshAfter = REFRESH_IN_USE;
     private long busySince;
     private long lastStart;
@@ -64,13 +64,13 @@ final class CachedName {
      * Creates an empty cache entry for a host name.
      *
      * @param executor runs each lookup on its own thread
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    CachedName(String name, Lookup lookup, Executor executor, LongSupplier nanos) {
+    CachedName(String name, Lookup lookup, Executor executor, LongSupplier nanoTime) {
         this.name = name;
         this.lookup = lookup;
         this.executor = executor;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     /** Returns at least one address, or fails with an {@link UnknownHostException}. */
@@ -111,7 +111,7 @@ final class CachedName {
     /** Starts the lookups that are due, and releases callers that have waited long enough. */
     synchronized void maintain() {
         waiting.removeIf(this::complete);
-        if (!waiting.isEmpty() && running < MAX_PARALLEL && elapsed(lastStart, PATIENCE)) {
+        if (!waiting.isEmpty() && running < MAX_PARALLEL && elapsed(lastStart, TIMEOUT)) {
             start();
         }
         refreshIfOlderThan(REFRESH_IDLE);
@@ -128,7 +128,7 @@ final class CachedName {
     }
 
     private void start() {
-        lastStart = nanos.getAsLong();
+        lastStart = nanoTime.getAsLong();
         if (running++ == 0) {
             busySince = lastStart;
         }
@@ -188,7 +188,7 @@ final class CachedName {
 
     private void ended() {
         running--;
-        lastEnd = nanos.getAsLong();
+        lastEnd = nanoTime.getAsLong();
         waiting.removeIf(this::complete);
     }
 
@@ -221,11 +221,11 @@ final class CachedName {
     }
 
     private boolean overdue() {
-        return running > 0 && elapsed(busySince, PATIENCE);
+        return running > 0 && elapsed(busySince, TIMEOUT);
     }
 
     private boolean elapsed(long since, Duration time) {
-        return nanos.getAsLong() - since >= time.toNanos();
+        return nanoTime.getAsLong() - since >= time.toNanos();
     }
 
     private static List<String> text(List<InetAddress> addresses) {

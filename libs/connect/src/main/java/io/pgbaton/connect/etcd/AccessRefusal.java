@@ -26,17 +26,17 @@ final class AccessRefusal {
         if (status.getCause() instanceof NotSslRecordException) {
             return "does not use TLS; use an http:// endpoint";
         }
-        String said = String.valueOf(status.getDescription());
-        if (!said.startsWith(CallFailed.SERVER)) {
+        String output = String.valueOf(status.getDescription());
+        if (!output.startsWith(CallFailed.SERVER)) {
             return null;
         }
-        String own = said.substring(CallFailed.SERVER.length());
+        String own = output.substring(CallFailed.SERVER.length());
         if (own.equals("user name is empty")) {
             return "requires a user name and password";
         }
         return List.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED)
                                 .contains(status.getCode())
-                        && !CallFailed.isTokenInvalid(said)
+                        && !CallFailed.isTokenInvalid(output)
                 ? "answers: " + own
                 : null;
     }

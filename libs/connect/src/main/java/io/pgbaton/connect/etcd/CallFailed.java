@@ -111,10 +111,10 @@ final class CallFailed extends RuntimeException {
      * Returns whether an etcd error message means that the client must log in again. A watch
      * receives such a message in its response stream.
      */
-    static boolean isTokenInvalid(@Nullable String said) {
-        return said != null
-                && (said.endsWith(SERVER + "invalid auth token")
-                        || said.endsWith(SERVER + "revision of auth store is old"));
+    static boolean isTokenInvalid(@Nullable String output) {
+        return output != null
+                && (output.endsWith(SERVER + "invalid auth token")
+                        || output.endsWith(SERVER + "revision of auth store is old"));
     }
 
     /** Returns whether the lease named in the request does not exist. */

@@ -43,7 +43,7 @@ final class EtcdHealth implements AutoCloseable {
     private final EtcdTimings timings;
     private final QuorumProof proof;
     private volatile boolean running = true;
-    private boolean told = true;
+    private boolean reported = true;
 
     EtcdHealth(EtcdMembers members, EtcdTimings timings) {
         this.members = members;
@@ -132,9 +132,9 @@ final class EtcdHealth implements AutoCloseable {
     }
 
     private void tell(StoreHealth health) {
-        if (health.quorum() != told && running) {
-            told = health.quorum();
-            if (told) {
+        if (health.quorum() != reported && running) {
+            reported = health.quorum();
+            if (reported) {
                 LOG.infof("etcd is available again reachable=%s", health.reachable());
             } else {
                 LOG.errorf(

@@ -29,9 +29,9 @@ final class EtcdLease implements Lease {
      * The TTL from which a lease is renewed less often, because enough time remains to retry a
      * failed renewal.
      */
-    private static final Duration LONG = Duration.ofSeconds(5);
+    private static final Duration LONG_TTL = Duration.ofSeconds(5);
 
-    private static final int RENEWALS_OF_A_LONG_ONE = 3;
+    private static final int RENEWALS_PER_LONG_TTL = 3;
 
     private enum State {
         HELD,
@@ -144,7 +144,7 @@ final class EtcdLease implements Lease {
     private void renew() {
         long interval =
                 ttl.toNanos()
-                        / (ttl.compareTo(LONG) < 0 ? RENEWALS_PER_TTL : RENEWALS_OF_A_LONG_ONE);
+                        / (ttl.compareTo(LONG_TTL) < 0 ? RENEWALS_PER_TTL : RENEWALS_PER_LONG_TTL);
         long next = nextMultiple(interval);
         while (held()) {
             try {
@@ -205,16 +205,16 @@ final class EtcdLease implements Lease {
     }
 
     private void lose(String reason) {
-        List<Runnable> told;
+        List<Runnable> reported;
         synchronized (this) {
             if (state != State.HELD) {
                 return;
             }
             state = State.LOST;
-            told = List.copyOf(actions);
+            reported = List.copyOf(actions);
         }
         LOG.warnf("etcd lease lost lease=%x reason=%s", id, reason);
-        told.forEach(EtcdLease::run);
+        reported.forEach(EtcdLease::run);
     }
 
     private static void run(Runnable action) {

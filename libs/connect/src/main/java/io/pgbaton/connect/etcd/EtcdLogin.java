@@ -31,7 +31,7 @@ final class EtcdLogin extends CallCredentials {
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     /** The login timeout. etcd needs 0.1 s of CPU time or more to check a password. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** The delay before a rejected password is tried again. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -94,7 +94,7 @@ final class EtcdLogin extends CallCredentials {
                             channel,
                             AuthGrpc.getAuthenticateMethod(),
                             CallOptions.DEFAULT.withDeadlineAfter(
-                                    PATIENCE.toMillis(), TimeUnit.MILLISECONDS),
+                                    TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
                             AuthenticateRequest.newBuilder()
                                     .setName(user.name())
                                     .setPassword(PasswordFile.read(user.passwordFile()))

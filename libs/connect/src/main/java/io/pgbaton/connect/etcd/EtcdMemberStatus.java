@@ -60,9 +60,9 @@ final class EtcdMemberStatus implements AutoCloseable {
      * The time for which a member's storage quota is cached. The quota changes only when the member
      * restarts.
      */
-    private static final Duration QUOTA_HOLDS = Duration.ofMinutes(1);
+    private static final Duration QUOTA_VALIDITY = Duration.ofMinutes(1);
 
-    private static final Duration HOLDS = Duration.ofSeconds(3);
+    private static final Duration VALIDITY = Duration.ofSeconds(3);
     private static final Duration METRICS = Duration.ofSeconds(2);
 
     private final EtcdMembers members;
@@ -94,7 +94,7 @@ final class EtcdMemberStatus implements AutoCloseable {
     synchronized List<StoreMember> fetchStatuses() {
         Known last = known;
         long now = System.nanoTime();
-        if (last == null || now - last.at() >= HOLDS.toNanos()) {
+        if (last == null || now - last.at() >= VALIDITY.toNanos()) {
             last = new Known(ask(), now);
             known = last;
         }
@@ -109,18 +109,18 @@ final class EtcdMemberStatus implements AutoCloseable {
                     member.call(
                             MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()));
         }
-        Map<EtcdMember, StatusResponse> said = new LinkedHashMap<>();
+        Map<EtcdMember, StatusResponse> reported = new LinkedHashMap<>();
         Set<String> alarms = new HashSet<>();
         asked.forEach(
                 (member, answer) -> {
                     StatusResponse status = answered(answer);
                     if (status != null) {
-                        said.put(member, status);
+                        reported.put(member, status);
                         alarms.addAll(alarms(status));
                     }
                 });
         List<StoreMember> found = new ArrayList<>();
-        said.forEach((member, status) -> found.add(condition(member, status, alarms)));
+        reported.forEach((member, status) -> found.add(condition(member, status, alarms)));
         found.addAll(unresponsiveMembers(alarms));
         return found;
     }
@@ -186,12 +186,12 @@ final class EtcdMemberStatus implements AutoCloseable {
         }
         String name = member.toString();
         long now = System.nanoTime();
-        Quota said = quotas.getOrDefault(name, new Quota(0, now - QUOTA_HOLDS.toNanos()));
-        if (now - said.at() >= QUOTA_HOLDS.toNanos()) {
-            quotas.put(name, new Quota(said.bytes(), now));
+        Quota reported = quotas.getOrDefault(name, new Quota(0, now - QUOTA_VALIDITY.toNanos()));
+        if (now - reported.at() >= QUOTA_VALIDITY.toNanos()) {
+            quotas.put(name, new Quota(reported.bytes(), now));
             fetchQuotaAsync(member.endpoint(), name, now);
         }
-        return said.bytes();
+        return reported.bytes();
     }
 
     /**

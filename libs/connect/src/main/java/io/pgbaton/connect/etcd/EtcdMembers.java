@@ -34,7 +34,7 @@ final class EtcdMembers {
      */
     private static final int PAUSE_PART = 20;
 
-    private static final int LONGEST_PAUSE = 10;
+    private static final int MAX_PAUSE = 10;
 
     private final List<EtcdMember> members;
     private final EtcdTimings timings;
@@ -227,7 +227,7 @@ final class EtcdMembers {
      */
     Duration retryDelay(Duration failingFor) {
         Duration pause = failingFor.dividedBy(PAUSE_PART);
-        Duration longest = timings.pause().multipliedBy(LONGEST_PAUSE);
+        Duration longest = timings.pause().multipliedBy(MAX_PAUSE);
         if (pause.compareTo(timings.pause()) < 0) {
             return timings.pause();
         }

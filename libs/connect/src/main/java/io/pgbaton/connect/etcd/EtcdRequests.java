@@ -39,15 +39,15 @@ final class EtcdRequests {
      * Builds a transaction that applies all changes or none. It succeeds only if the fence still
      * holds and each key has its expected revision.
      */
-    static TxnRequest commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
+    static TxnRequest commit(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        if (fence != null) {
+        if (leaderGuard != null) {
             txn.addCompare(
                     Compare.newBuilder()
-                            .setKey(bytes(fence.key().path()))
+                            .setKey(bytes(leaderGuard.key().path()))
                             .setTarget(Compare.CompareTarget.CREATE)
                             .setResult(Compare.CompareResult.EQUAL)
-                            .setCreateRevision(fence.token()));
+                            .setCreateRevision(leaderGuard.token()));
         }
         for (Change<?> change : changes) {
             txn.addCompare(

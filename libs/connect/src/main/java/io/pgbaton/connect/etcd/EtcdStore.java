@@ -107,13 +107,13 @@ public final class EtcdStore implements Store {
     }
 
     @Override
-    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
         if (changes.isEmpty()) {
             throw new IllegalArgumentException(
                     "an etcd transaction must contain at least one change");
         }
         String what = "commit " + changes.getFirst().key().path();
-        TxnRequest request = EtcdRequests.commit(fence, changes);
+        TxnRequest request = EtcdRequests.commit(leaderGuard, changes);
         try {
             TxnResponse answer =
                     members.callAtMostOnce(

@@ -26,14 +26,14 @@ final class HostNames extends NameResolverProvider {
     /** A priority below that of gRPC's default resolver, which handles targets without a scheme. */
     private static final int PRIORITY = 1;
 
-    private static final HostNames ONLY = new HostNames();
+    private static final HostNames INSTANCE = new HostNames();
 
     private HostNames() {}
 
     /** Returns the gRPC target string for opening a channel to a member through this resolver. */
     static String target(Endpoint endpoint) {
         HostResolver.shared().cacheForOutage(endpoint.host());
-        NameResolverRegistry.getDefaultRegistry().register(ONLY);
+        NameResolverRegistry.getDefaultRegistry().register(INSTANCE);
         return SCHEME + ":///" + endpoint;
     }
 
@@ -78,8 +78,8 @@ final class HostNames extends NameResolverProvider {
         }
 
         @Override
-        public void start(Listener2 told) {
-            listener = told;
+        public void start(Listener2 reported) {
+            listener = reported;
             refresh();
         }
 
@@ -96,9 +96,9 @@ final class HostNames extends NameResolverProvider {
         }
 
         private void tell(ResolutionResult found) {
-            Listener2 told = listener;
-            if (told != null) {
-                told.onResult(found);
+            Listener2 reported = listener;
+            if (reported != null) {
+                reported.onResult(found);
             }
         }
 

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  */
 final class QuorumProof {
 
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
 
     /** The age from which a probe must renew the proof. Long leases are renewed more often. */
     private final long probeAfter;
@@ -17,16 +17,16 @@ final class QuorumProof {
     private volatile long provenAt;
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    QuorumProof(EtcdTimings timings, LongSupplier nanos) {
-        this.nanos = nanos;
+    QuorumProof(EtcdTimings timings, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.probeAfter = timings.poll().multipliedBy(2).plus(timings.attempt()).toNanos();
-        this.provenAt = nanos.getAsLong() - 2 * probeAfter - 1;
+        this.provenAt = nanoTime.getAsLong() - 2 * probeAfter - 1;
     }
 
     void renew() {
-        provenAt = nanos.getAsLong();
+        provenAt = nanoTime.getAsLong();
     }
 
     boolean needsProbe() {
@@ -45,6 +45,6 @@ final class QuorumProof {
     }
 
     private long age() {
-        return nanos.getAsLong() - provenAt;
+        return nanoTime.getAsLong() - provenAt;
     }
 }

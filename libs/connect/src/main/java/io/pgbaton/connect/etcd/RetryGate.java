@@ -15,17 +15,17 @@ final class RetryGate {
      */
     private static final int PART = 25;
 
-    private static final long LONGEST = Duration.ofSeconds(1).toNanos();
+    private static final long MAX_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
     private long passedAt;
 
     RetryGate(long now) {
-        this.passedAt = now - LONGEST;
+        this.passedAt = now - MAX_DELAY_NANOS;
     }
 
     /** Returns whether a request may be sent, and if so counts it. */
     synchronized boolean tryPass(long now, Duration failingFor) {
-        if (now - passedAt < Math.min(failingFor.toNanos() / PART, LONGEST)) {
+        if (now - passedAt < Math.min(failingFor.toNanos() / PART, MAX_DELAY_NANOS)) {
             return false;
         }
         passedAt = now;

@@ -38,7 +38,7 @@ public final class BoundedHttp implements AutoCloseable {
      * The maximum size of a response body in bytes. Even a health-monitor's response for thousands
      * of nodes is smaller.
      */
-    private static final long LONGEST = 16L << 20;
+    private static final long MAX_BODY_BYTES = 16L << 20;
 
     /**
      * The system property that must be set for Java's HTTP client to send a proxy password when it
@@ -114,7 +114,7 @@ public final class BoundedHttp implements AutoCloseable {
                             CompletableFuture<HttpResponse<T>> sent =
                                     http.sendAsync(
                                             request.apply(asked).build(),
-                                            BodyHandlers.limiting(body, LONGEST));
+                                            BodyHandlers.limiting(body, MAX_BODY_BYTES));
                             // Close the connection if the exchange has not finished by itself.
                             answer.whenComplete((_, _) -> sent.cancel(true));
                             return sent;

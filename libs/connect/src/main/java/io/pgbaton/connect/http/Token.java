@@ -19,21 +19,21 @@ public final class Token {
     private static final Logger LOG = Logger.getLogger(Token.class);
 
     /** The time for which the token is cached, so that the file is not read for every request. */
-    private static final Duration FRESH = Duration.ofSeconds(1);
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
     /** The characters allowed in a token. Others cannot be sent unchanged in an HTTP header. */
     private static final Pattern PRINTABLE = Pattern.compile("[!-~]+");
 
     private final Path file;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private volatile Seen seen;
 
     /**
      * The cached token, with the time of the latest attempt to read its file.
      *
-     * @param trouble the reason why that attempt failed, or null if it succeeded
+     * @param problem the reason why that attempt failed, or null if it succeeded
      */
-    private record Seen(String token, long at, @Nullable String trouble) {}
+    private record Seen(String token, long at, @Nullable String problem) {}
 
     /**
      * Reads the token from a file.
@@ -44,17 +44,17 @@ public final class Token {
         this(file, System::nanoTime);
     }
 
-    Token(Path file, LongSupplier nanos) {
+    Token(Path file, LongSupplier nanoTime) {
         this.file = file;
-        this.nanos = nanos;
-        this.seen = new Seen(read(file), nanos.getAsLong(), null);
+        this.nanoTime = nanoTime;
+        this.seen = new Seen(read(file), nanoTime.getAsLong(), null);
     }
 
     /** Returns the token in the file. The value may be up to a second old. */
     public String current() {
         Seen last = seen;
-        long now = nanos.getAsLong();
-        if (now - last.at > FRESH.toNanos()) {
+        long now = nanoTime.getAsLong();
+        if (now - last.at > MAX_AGE.toNanos()) {
             last = again(last, now);
             seen = last;
         }
@@ -65,13 +65,13 @@ public final class Token {
         try {
             return new Seen(read(file), now, null);
         } catch (IllegalArgumentException e) {
-            String trouble = String.valueOf(e.getMessage());
-            if (!trouble.equals(last.trouble)) {
+            String problem = String.valueOf(e.getMessage());
+            if (!problem.equals(last.problem)) {
                 LOG.warnf(
                         "cannot reload the token file, keeping the previous token reason=%s",
-                        trouble);
+                        problem);
             }
-            return new Seen(last.token, now, trouble);
+            return new Seen(last.token, now, problem);
         }
     }
 

@@ -18,11 +18,11 @@ public final class Addresses implements Function<String, Set<String>> {
     /**
      * The lookup timeout. While a DNS server is down, each system lookup waits for many seconds.
      */
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     @Override
     public Set<String> apply(String host) {
-        return resolveWithin(host, PATIENCE).stream()
+        return resolveWithin(host, TIMEOUT).stream()
                 .map(InetAddress::getHostAddress)
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionStringLogin {
 
-    private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * A placeholder for the password file that every role must name. It is never opened, because
@@ -31,7 +31,7 @@ public final class ConnectionStringLogin {
     private final ClusterSpec.Role role;
     private final String database;
     private final Path passFile;
-    private final Duration patience;
+    private final Duration timeout;
 
     /**
      * Creates the login for a connection string.
@@ -49,10 +49,10 @@ public final class ConnectionStringLogin {
         this.database = string.value("dbname").orElse(database == null ? user : database);
         this.passFile =
                 string.value("passfile").map(Path::of).orElse(string.home().resolve(".pgpass"));
-        this.patience =
+        this.timeout =
                 string.value("connect_timeout")
                         .map(ConnectionStringLogin::seconds)
-                        .orElse(USUAL_PATIENCE);
+                        .orElse(DEFAULT_TIMEOUT);
     }
 
     private static Duration seconds(String text) {
@@ -60,7 +60,7 @@ public final class ConnectionStringLogin {
             throw new IllegalArgumentException("connect_timeout must be a whole number of seconds");
         }
         int seconds = Integer.parseInt(text.strip());
-        return seconds <= 0 ? USUAL_PATIENCE : Duration.ofSeconds(seconds);
+        return seconds <= 0 ? DEFAULT_TIMEOUT : Duration.ofSeconds(seconds);
     }
 
     public ConnectionString string() {
@@ -82,7 +82,7 @@ public final class ConnectionStringLogin {
 
     /** Returns the login timeout, which is set by {@code connect_timeout}. */
     public Duration connectTimeout() {
-        return patience;
+        return timeout;
     }
 
     /** Returns the login for one server, in the connection string's database. */

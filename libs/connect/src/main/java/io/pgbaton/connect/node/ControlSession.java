@@ -67,17 +67,21 @@ public final class ControlSession implements AutoCloseable {
 
     private final NodeAddress address;
     private final Session session;
-    private final Promise mine;
+    private final Promise ownPromise;
     private final StepGuard guard;
     private final Duration step;
     private final Map<String, String> own = new ConcurrentHashMap<>();
     private Promise promised = Promise.NONE;
 
     private ControlSession(
-            NodeAddress address, Session session, Promise mine, StepGuard guard, Duration step) {
+            NodeAddress address,
+            Session session,
+            Promise ownPromise,
+            StepGuard guard,
+            Duration step) {
         this.address = address;
         this.session = session;
-        this.mine = mine;
+        this.ownPromise = ownPromise;
         this.guard = guard;
         this.step = step;
     }
@@ -85,7 +89,8 @@ public final class ControlSession implements AutoCloseable {
     /**
      * Opens a control session and takes the node's lock, terminating any other control session.
      *
-     * @param mine the promise (epoch and token) of the decider on whose behalf the session acts
+     * @param ownPromise the promise (epoch and token) of the decider on whose behalf the session
+     *     acts
      * @param step the timeout of each statement; opening takes at most three times as long
      * @throws HigherPromiseException if the node has a higher promise
      * @throws StepGuard.LeadershipLost if too little of the lease remains for a statement
@@ -94,7 +99,7 @@ public final class ControlSession implements AutoCloseable {
             NodeDialer dialer,
             NodeAddress address,
             Login login,
-            Promise mine,
+            Promise ownPromise,
             StepGuard guard,
             Duration step)
             throws NodeException {
@@ -103,7 +108,7 @@ public final class ControlSession implements AutoCloseable {
                         dialer,
                         address,
                         login,
-                        mine,
+                        ownPromise,
                         guard,
                         step,
                         control -> {
@@ -124,7 +129,7 @@ public final class ControlSession implements AutoCloseable {
             NodeDialer dialer,
             NodeAddress address,
             Login login,
-            Promise mine,
+            Promise ownPromise,
             StepGuard guard,
             Duration step)
             throws NodeException {
@@ -132,7 +137,7 @@ public final class ControlSession implements AutoCloseable {
                 dialer,
                 address,
                 login,
-                mine,
+                ownPromise,
                 guard,
                 step,
                 control -> control.execute(LOCK_IF_FREE).isTrue());
@@ -148,7 +153,7 @@ public final class ControlSession implements AutoCloseable {
             NodeDialer dialer,
             NodeAddress address,
             Login login,
-            Promise mine,
+            Promise ownPromise,
             StepGuard guard,
             Duration step,
             Locking locking)
@@ -157,7 +162,7 @@ public final class ControlSession implements AutoCloseable {
         Session session = dialer.connect(address, login, step);
         boolean opened = false;
         try {
-            ControlSession control = new ControlSession(address, session, mine, guard, step);
+            ControlSession control = new ControlSession(address, session, ownPromise, guard, step);
             // Also check the promise before terminating any session: an outdated decider must not
             // terminate a newer decider's session.
             control.failIfHigherPromise();
@@ -176,8 +181,8 @@ public final class ControlSession implements AutoCloseable {
 
     private void failIfHigherPromise() throws NodeException {
         promised = readPromise();
-        if (promised.forbids(mine)) {
-            throw new HigherPromiseException(address.node(), promised, mine);
+        if (promised.forbids(ownPromise)) {
+            throw new HigherPromiseException(address.node(), promised, ownPromise);
         }
     }
 
@@ -253,12 +258,12 @@ public final class ControlSession implements AutoCloseable {
      * excludes other sessions.
      */
     public void raisePromise() throws NodeException {
-        if (promised.equals(mine)) {
+        if (promised.equals(ownPromise)) {
             // This decider has already raised the promise, so avoid rewriting and syncing the file.
             return;
         }
-        set(Promise.SETTING, mine.toString());
-        promised = mine;
+        set(Promise.SETTING, ownPromise.toString());
+        promised = ownPromise;
     }
 
     /**
@@ -320,7 +325,7 @@ public final class ControlSession implements AutoCloseable {
 
     /** Returns the promise of the decider on whose behalf this session acts. */
     public Promise ownPromise() {
-        return mine;
+        return ownPromise;
     }
 
     /** Returns the timeout of each statement. */

@@ -9,12 +9,12 @@ import io.pgbaton.cluster.domain.Promise;
 public final class HigherPromiseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public HigherPromiseException(String node, Promise promised, Promise mine) {
+    public HigherPromiseException(String node, Promise promised, Promise ownPromise) {
         super(
                 node
                         + " has a promise to a newer epoch or decider: "
                         + promised
                         + " is higher than this coordinator's "
-                        + mine);
+                        + ownPromise);
     }
 }

@@ -14,22 +14,22 @@ import java.util.concurrent.TimeUnit;
  */
 public final class LoginLimit {
 
-    private static final int IN_ALL = 4;
+    private static final int MAX_TOTAL = 4;
 
     /** Lower than the total, so that one host that does not respond cannot block all checks. */
     private static final int PER_HOST = 2;
 
     private static final LoginLimit SHARED = new LoginLimit(Duration.ofSeconds(10));
 
-    private final Duration patience;
-    private final Semaphore all = new Semaphore(IN_ALL, true);
+    private final Duration maxWait;
+    private final Semaphore all = new Semaphore(MAX_TOTAL, true);
     private final Map<String, Semaphore> byHost = new ConcurrentHashMap<>();
 
     /**
-     * @param patience how long a login waits for its turn, in addition to its own timeout
+     * @param timeout how long a login waits for its turn, in addition to its own timeout
      */
-    LoginLimit(Duration patience) {
-        this.patience = patience;
+    LoginLimit(Duration timeout) {
+        this.maxWait = timeout;
     }
 
     /** Returns the limit of this process. */
@@ -43,7 +43,7 @@ public final class LoginLimit {
             @Override
             public Session connect(NodeAddress address, Login login, Duration timeout)
                     throws NodeException {
-                long deadline = System.nanoTime() + patience.toNanos();
+                long deadline = System.nanoTime() + maxWait.toNanos();
                 Semaphore host =
                         byHost.computeIfAbsent(address.host(), _ -> new Semaphore(PER_HOST, true));
                 acquire(host, address, deadline);

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  *     if none has failed
  * @param routedSince the time since which pgpool has routed to its primary or, if it has none, the
  *     latest status change of an attached backend
- * @param rash whether pgpool is configured to detach backends for reasons other than a failed
+ * @param premature whether pgpool is configured to detach backends for reasons other than a failed
  *     health check
  */
 public record DetachInfo(
         LocalDateTime at,
         @Nullable LocalDateTime failedCheck,
         LocalDateTime routedSince,
-        boolean rash) {
+        boolean premature) {
 
     /** The longest time between a failed health check and the detach that it causes. */
     private static final Duration CONSEQUENCE = Duration.ofSeconds(10);
@@ -35,6 +35,6 @@ public record DetachInfo(
     public boolean isManual(boolean streams) {
         boolean withThePrimary = !at.isAfter(routedSince.plusSeconds(1));
         boolean byCheck = failedCheck != null && !failedCheck.isBefore(at.minus(CONSEQUENCE));
-        return !withThePrimary && !byCheck && (streams || !rash);
+        return !withThePrimary && !byCheck && (streams || !premature);
     }
 }

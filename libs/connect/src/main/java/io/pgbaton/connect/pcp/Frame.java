@@ -16,7 +16,7 @@ record Frame(char type, byte[] payload) {
      * The maximum payload size in bytes. pgpool's packets are far smaller, so a larger one is not
      * PCP.
      */
-    static final int LONGEST = 65_536;
+    static final int MAX_LENGTH = 65_536;
 
     /** Encodes a PCP request. pgpool rejects a request of more than 259 bytes (pcp_worker.c). */
     static byte[] request(char type, String... texts) {

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class Pcp implements AutoCloseable {
 
-    private static final int MOST_PACKETS = 10_000;
+    private static final int MAX_PACKETS = 10_000;
 
     /**
      * The number of {@code NodeInfo} fields required: host, port, status, quarantine, pg_status,
@@ -63,11 +63,11 @@ public final class Pcp implements AutoCloseable {
     private static final Pattern STATE = Pattern.compile("\"StateName\"\\s*:\\s*\"([^\"]*)\"");
 
     private final NodeAddress address;
-    private final PcpConnection wire;
+    private final PcpConnection connection;
 
-    private Pcp(NodeAddress address, PcpConnection wire) {
+    private Pcp(NodeAddress address, PcpConnection connection) {
         this.address = address;
-        this.wire = wire;
+        this.connection = connection;
     }
 
     /**
@@ -79,13 +79,13 @@ public final class Pcp implements AutoCloseable {
      */
     public static Pcp open(NodeAddress address, Role user, Duration time) throws PcpFailure {
         String password = password(user);
-        PcpConnection wire = new PcpConnection(address, time);
+        PcpConnection connection = new PcpConnection(address, time);
         try {
-            Pcp pcp = new Pcp(address, wire);
+            Pcp pcp = new Pcp(address, connection);
             pcp.logIn(user.user(), password);
             return pcp;
         } catch (PcpFailure e) {
-            wire.close();
+            connection.close();
             throw e;
         }
     }
@@ -126,9 +126,9 @@ public final class Pcp implements AutoCloseable {
      * pgpool writes log lines for each backend that is queried.
      *
      * @param backends the numbers of all backends
-     * @param rash see {@link PgpoolSettings#detachesWithoutHealthCheck}
+     * @param premature see {@link PgpoolSettings#detachesWithoutHealthCheck}
      */
-    public Map<Integer, DetachInfo> detachments(Collection<Integer> backends, boolean rash)
+    public Map<Integer, DetachInfo> detachments(Collection<Integer> backends, boolean premature)
             throws PcpFailure {
         Map<Integer, List<String>> gone = new HashMap<>();
         LocalDateTime led = LocalDateTime.MIN;
@@ -149,7 +149,7 @@ public final class Pcp implements AutoCloseable {
         for (Map.Entry<Integer, List<String>> node : gone.entrySet()) {
             LocalDateTime at = time(node.getValue().get(CHANGED)).orElseThrow(this::garbled);
             LocalDateTime failed = time(node.getValue().get(FAILED)).orElse(null);
-            departures.put(node.getKey(), new DetachInfo(at, failed, led, rash));
+            departures.put(node.getKey(), new DetachInfo(at, failed, led, premature));
         }
         return departures;
     }
@@ -191,11 +191,11 @@ public final class Pcp implements AutoCloseable {
     @Override
     public void close() {
         try {
-            wire.send(Frame.request('X'));
+            connection.send(Frame.request('X'));
         } catch (PcpFailure e) {
             // The connection is already closed.
         }
-        wire.close();
+        connection.close();
     }
 
     private void logIn(String user, String password) throws PcpFailure {
@@ -260,7 +260,7 @@ public final class Pcp implements AutoCloseable {
     private List<List<String>> items(char type, String name, String... texts) throws PcpFailure {
         List<List<String>> items = new ArrayList<>();
         Frame frame = ask(type, texts);
-        for (int i = 0; i < MOST_PACKETS; i++) {
+        for (int i = 0; i < MAX_PACKETS; i++) {
             List<String> parts = frame.texts();
             String first = parts.isEmpty() ? "" : parts.getFirst();
             if (first.equals("CommandComplete")) {
@@ -275,7 +275,7 @@ public final class Pcp implements AutoCloseable {
     }
 
     private Frame ask(char type, String... texts) throws PcpFailure {
-        wire.send(Frame.request(type, texts));
+        connection.send(Frame.request(type, texts));
         return readResponse(type);
     }
 
@@ -284,7 +284,7 @@ public final class Pcp implements AutoCloseable {
      * is answered like D.
      */
     private Frame readResponse(char request) throws PcpFailure {
-        Frame frame = wire.receive();
+        Frame frame = connection.receive();
         if (frame.type() == 'E') {
             throw new PcpFailure(
                     Kind.REFUSED, "pgpool at " + address + " returned an error: " + frame.error());

@@ -21,7 +21,7 @@ final class PcpConnection implements AutoCloseable {
      * The maximum number of bytes received in one session. A pgpool with 128 backends sends a tenth
      * of that.
      */
-    private static final int MOST = 8 << 20;
+    private static final int MAX_BYTES = 8 << 20;
 
     private final NodeAddress address;
     private final long end;
@@ -67,14 +67,14 @@ final class PcpConnection implements AutoCloseable {
             while (true) {
                 char type = (char) in.readUnsignedByte();
                 int length = in.readInt() - Integer.BYTES;
-                if (length < 0 || length > Frame.LONGEST) {
+                if (length < 0 || length > Frame.MAX_LENGTH) {
                     throw new PcpFailure(
                             Kind.GARBLED,
                             address
                                     + " does not use the PCP protocol; check that the pool's admin address uses pcp_port from pgpool.conf");
                 }
                 received += 1 + Integer.BYTES + length;
-                if (received > MOST) {
+                if (received > MAX_BYTES) {
                     throw new PcpFailure(
                             Kind.GARBLED,
                             address + " sent a PCP response that exceeds the size limit");

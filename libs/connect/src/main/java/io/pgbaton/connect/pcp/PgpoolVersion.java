@@ -16,7 +16,7 @@ public final class PgpoolVersion {
             Pattern.compile("(\\d{1,4})\\.(\\d{1,4})(?:\\.(\\d{1,4}))?");
 
     /** The first fixed patch version of each release series. */
-    private static final Map<Integer, Integer> WELL = Map.of(4_005, 12, 4_006, 7, 4_007, 2);
+    private static final Map<Integer, Integer> FIRST_FIXED = Map.of(4_005, 12, 4_006, 7, 4_007, 2);
 
     private static final int OLDEST = 4_005;
     private static final int NEWEST = 4_007;
@@ -35,12 +35,12 @@ public final class PgpoolVersion {
         }
         int line = Integer.parseInt(number.group(1)) * 1_000 + Integer.parseInt(number.group(2));
         int patch = number.group(3) == null ? 0 : Integer.parseInt(number.group(3));
-        if (line > NEWEST || line >= OLDEST && patch >= WELL.getOrDefault(line, 0)) {
+        if (line > NEWEST || line >= OLDEST && patch >= FIRST_FIXED.getOrDefault(line, 0)) {
             return Optional.empty();
         }
         int next = Math.max(line, OLDEST);
         return Optional.of(
                 "PCP can hang after a command in this version; upgrade pgpool-II to 4.%d.%d or later"
-                        .formatted(next % 1_000, WELL.getOrDefault(next, 0)));
+                        .formatted(next % 1_000, FIRST_FIXED.getOrDefault(next, 0)));
     }
 }

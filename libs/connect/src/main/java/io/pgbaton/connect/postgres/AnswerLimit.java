@@ -15,7 +15,7 @@ final class AnswerLimit extends ChannelInboundHandlerAdapter {
      * The maximum result size in bytes. It is far larger than any expected result, such as the list
      * of all clients of a large pool.
      */
-    static final long MOST = 64L << 20;
+    static final long MAX_BYTES = 64L << 20;
 
     private final AtomicLong received = new AtomicLong();
 
@@ -25,12 +25,13 @@ final class AnswerLimit extends ChannelInboundHandlerAdapter {
     }
 
     boolean exceeded() {
-        return received.get() > MOST;
+        return received.get() > MAX_BYTES;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (message instanceof ByteBuf bytes && received.addAndGet(bytes.readableBytes()) > MOST) {
+        if (message instanceof ByteBuf bytes
+                && received.addAndGet(bytes.readableBytes()) > MAX_BYTES) {
             bytes.release();
             context.close();
             return;

@@ -117,7 +117,7 @@ final class LibpqSession implements Session {
         List<String> columns = List.of();
         List<List<@Nullable String>> values = new ArrayList<>();
         ServerError error = null;
-        for (long size = 0; size <= AnswerLimit.MOST; ) {
+        for (long size = 0; size <= AnswerLimit.MAX_BYTES; ) {
             Message message;
             try {
                 message = stream.read();

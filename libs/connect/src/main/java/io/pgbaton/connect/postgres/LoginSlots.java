@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoginSlots {
 
-    private static final Duration SHORTEST_LIFE = Duration.ofSeconds(3);
-    private static final Duration LONGEST_LIFE = Duration.ofSeconds(60);
+    private static final Duration MIN_LIFE = Duration.ofSeconds(3);
+    private static final Duration MAX_LIFE = Duration.ofSeconds(60);
 
     /** How long a slot and its login are kept without a caller. */
     private static final Duration UNUSED = Duration.ofSeconds(25);
@@ -29,18 +29,18 @@ final class LoginSlots {
     private static final Duration SWEEP = Duration.ofSeconds(5);
 
     private final Vertx vertx;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<Key, Slot> slots = new HashMap<>();
     private boolean sweeping;
 
     private record Key(NodeAddress address, Login login) {}
 
     /**
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    LoginSlots(Vertx vertx, LongSupplier nanos) {
+    LoginSlots(Vertx vertx, LongSupplier nanoTime) {
         this.vertx = vertx;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     /** The login to one node for one purpose. Only the caller that holds the slot uses it. */
@@ -53,7 +53,7 @@ final class LoginSlots {
         private @Nullable Object keptFor;
 
         /** The age at which an unfinished login is replaced. */
-        private Duration life = SHORTEST_LIFE;
+        private Duration life = MIN_LIFE;
 
         private Slot(Key key) {
             this.key = key;
@@ -99,11 +99,7 @@ final class LoginSlots {
         /** Gives the next login twice the time that this one has taken. */
         void recordEnd(PendingLogin login) {
             Duration doubled = login.duration().multipliedBy(2);
-            life =
-                    Collections.max(
-                            List.of(
-                                    SHORTEST_LIFE,
-                                    Collections.min(List.of(doubled, LONGEST_LIFE))));
+            life = Collections.max(List.of(MIN_LIFE, Collections.min(List.of(doubled, MAX_LIFE))));
         }
 
         /** Releases the slot for the next caller. */
@@ -135,8 +131,8 @@ final class LoginSlots {
     }
 
     private synchronized void leave(Slot slot) {
-        slot.lastUsed = nanos.getAsLong();
-        if (--slot.callers == 0 && slot.kept == null && slot.life.equals(SHORTEST_LIFE)) {
+        slot.lastUsed = nanoTime.getAsLong();
+        if (--slot.callers == 0 && slot.kept == null && slot.life.equals(MIN_LIFE)) {
             slots.remove(slot.key);
         } else if (!sweeping) {
             sweeping = true;
@@ -147,7 +143,7 @@ final class LoginSlots {
     /** Forgets the slots that no caller has used for a while, and closes their logins. */
     private synchronized void sweep() {
         for (Slot slot : List.copyOf(slots.values())) {
-            if (slot.callers == 0 && nanos.getAsLong() - slot.lastUsed > UNUSED.toNanos()) {
+            if (slot.callers == 0 && nanoTime.getAsLong() - slot.lastUsed > UNUSED.toNanos()) {
                 slots.remove(slot.key);
                 slot.discard();
             }

@@ -75,7 +75,7 @@ final class MessageStream {
         try {
             char type = (char) in.readUnsignedByte();
             int length = in.readInt() - Integer.BYTES;
-            if (length < 0 || length > AnswerLimit.MOST) {
+            if (length < 0 || length > AnswerLimit.MAX_BYTES) {
                 throw notPostgres();
             }
             byte[] body = in.readNBytes(length);

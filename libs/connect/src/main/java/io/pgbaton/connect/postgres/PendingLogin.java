@@ -36,34 +36,34 @@ final class PendingLogin {
 
     private final ClientTls tls;
     private final @Nullable ChannelHandler guard;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final long began;
     private final CompletableFuture<PgConnection> result = new CompletableFuture<>();
     private volatile @Nullable Duration took;
     private volatile @Nullable Channel channel;
     private volatile boolean closed;
 
-    private PendingLogin(ClientTls tls, @Nullable ChannelHandler guard, LongSupplier nanos) {
+    private PendingLogin(ClientTls tls, @Nullable ChannelHandler guard, LongSupplier nanoTime) {
         this.tls = tls;
         this.guard = guard;
-        this.nanos = nanos;
-        this.began = nanos.getAsLong();
+        this.nanoTime = nanoTime;
+        this.began = nanoTime.getAsLong();
     }
 
     /**
      * Begins a login.
      *
      * @param guard inspects the server's messages, or null
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
     static PendingLogin begin(
             Vertx vertx,
             PgConnectOptions options,
             ClientTls tls,
             @Nullable ChannelHandler guard,
-            LongSupplier nanos) {
+            LongSupplier nanoTime) {
         tls.set(options);
-        PendingLogin login = new PendingLogin(tls, guard, nanos);
+        PendingLogin login = new PendingLogin(tls, guard, nanoTime);
         login.new Factory(vertx, options)
                 .connect(vertx.getOrCreateContext())
                 .map(PgConnection.class::cast)
@@ -84,7 +84,7 @@ final class PendingLogin {
     /** Returns how long the login took, or has taken so far. */
     Duration duration() {
         Duration ended = took;
-        return ended == null ? Duration.ofNanos(nanos.getAsLong() - began) : ended;
+        return ended == null ? Duration.ofNanos(nanoTime.getAsLong() - began) : ended;
     }
 
     /** Returns whether the login has succeeded, and its connection is still open. */

@@ -49,7 +49,7 @@ public final class PgDialer implements NodeDialer {
     private static final Duration PING_ENDS = Duration.ofSeconds(3);
 
     /** The longest TCP connect timeout. Later retransmissions would be too far apart. */
-    private static final long LONGEST_CONNECT_MILLIS = 10_000;
+    private static final long MAX_CONNECT_MILLIS = 10_000;
 
     /**
      * The GSSENCRequest message: its length and the code 1234, 5680. Not static, because a native
@@ -59,7 +59,7 @@ public final class PgDialer implements NodeDialer {
 
     private final Vertx vertx;
     private final NetClient pings;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final LoginSlots slots;
     private final AuthMethodHistory knownLogins = new AuthMethodHistory();
 
@@ -72,13 +72,13 @@ public final class PgDialer implements NodeDialer {
     }
 
     /**
-     * @param nanos the monotonic clock by which unfinished logins age
+     * @param nanoTime the monotonic clock by which unfinished logins age
      */
-    PgDialer(Vertx vertx, LongSupplier nanos) {
+    PgDialer(Vertx vertx, LongSupplier nanoTime) {
         SaltedPasswords.installCache();
         this.vertx = vertx;
-        this.nanos = nanos;
-        this.slots = new LoginSlots(vertx, nanos);
+        this.nanoTime = nanoTime;
+        this.slots = new LoginSlots(vertx, nanoTime);
         this.pings =
                 vertx.createNetClient(
                         new NetClientOptions()
@@ -222,7 +222,7 @@ public final class PgDialer implements NodeDialer {
                 options(request, timeout),
                 new ClientTls(encryption, request.demanded()),
                 verified ? null : new CleartextPasswordGuard(knownLogins, server),
-                nanos);
+                nanoTime);
     }
 
     private static PgConnection await(
@@ -263,8 +263,8 @@ public final class PgDialer implements NodeDialer {
                                     .onFailure(answer::completeExceptionally);
                         });
         try {
-            byte said = await(address, answer, timeout, timeout);
-            if (said != 'G' && said != 'N') {
+            byte reported = await(address, answer, timeout, timeout);
+            if (reported != 'G' && reported != 'N') {
                 throw new NodeException(
                         NodeException.Kind.REJECTED,
                         null,
@@ -337,7 +337,7 @@ public final class PgDialer implements NodeDialer {
                 .setDatabase(login.database())
                 .setProperties(properties)
                 .setPipeliningLimit(PgSession.SENT_TOGETHER)
-                .setConnectTimeout((int) Math.clamp(timeout.toMillis(), 1L, LONGEST_CONNECT_MILLIS))
+                .setConnectTimeout((int) Math.clamp(timeout.toMillis(), 1L, MAX_CONNECT_MILLIS))
                 .setTcpKeepAlive(true)
                 .setTcpNoDelay(true);
     }

@@ -40,7 +40,7 @@ final class PgSession implements Session {
 
     private static final Duration CLOSE_BOUND = Duration.ofMillis(200);
 
-    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
+    private static final Duration MAX_WARM_UP = Duration.ofSeconds(30);
 
     private final NodeAddress address;
     private final PgConnection connection;
@@ -56,7 +56,7 @@ final class PgSession implements Session {
      *     caches, so together they get twice that time; a timeout would waste the login.
      */
     PgSession(NodeAddress address, PgConnection connection, Duration login) {
-        this.warmAt = System.nanoTime() + Math.min(2 * login.toNanos(), LONGEST_WARM_UP.toNanos());
+        this.warmAt = System.nanoTime() + Math.min(2 * login.toNanos(), MAX_WARM_UP.toNanos());
         this.address = address;
         this.connection = connection;
         connection.closeHandler(v -> closed.complete(null));

@@ -92,7 +92,7 @@ class CachedNameTest {
         assertThat(answer).isNotDone();
 
         // When
-        pass(CachedName.PATIENCE);
+        pass(CachedName.TIMEOUT);
 
         // Then
         assertThat(answer).isCompletedWithValue(SECOND);
@@ -120,7 +120,7 @@ class CachedNameTest {
 
         // When
         for (int i = 0; i < 10; i++) {
-            pass(CachedName.PATIENCE);
+            pass(CachedName.TIMEOUT);
         }
 
         // Then
@@ -136,7 +136,7 @@ class CachedNameTest {
         fail(UNKNOWN);
 
         // When
-        pass(CachedName.PATIENCE);
+        pass(CachedName.TIMEOUT);
         CompletableFuture<List<InetAddress>> later = name.addresses();
         answer(FIRST);
 

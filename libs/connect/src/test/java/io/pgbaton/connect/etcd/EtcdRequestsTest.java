@@ -30,14 +30,14 @@ class EtcdRequestsTest {
     @Test
     void shouldGuardByTheFenceAndEachKeysRevision() {
         // Given
-        LeaderGuard fence = new LeaderGuard(Key.decider("orders"), 42);
+        LeaderGuard leaderGuard = new LeaderGuard(Key.decider("orders"), 42);
         List<Change<?>> changes =
                 List.of(
                         Change.create(Key.suspicion("orders"), SUSPICION).withLease(7),
                         Change.delete(Key.hold("orders"), new Versioned<>(HOLD, 5, 9)));
 
         // When
-        TxnRequest txn = EtcdRequests.commit(fence, changes);
+        TxnRequest txn = EtcdRequests.commit(leaderGuard, changes);
 
         // Then
         assertThat(txn.getCompareList())

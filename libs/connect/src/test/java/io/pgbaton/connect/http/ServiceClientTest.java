@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the HTTP client against servers that require the token "sesame". */
 class ServiceClientTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<HttpServer> servers = new ArrayList<>();
-    private @TempDir Path folder;
+    private @TempDir Path directory;
 
     @AfterEach
     void stop() {
@@ -55,8 +55,8 @@ class ServiceClientTest {
     @Test
     void shouldUseHttpsWithAServerSignedByItsCa() throws Exception {
         // Given
-        NewCertificate own = new NewCertificate(folder, "own");
-        Path other = new NewCertificate(folder, "other").certificate();
+        NewCertificate own = new NewCertificate(directory, "own");
+        Path other = new NewCertificate(directory, "other").certificate();
         String address = "https://" + serve(https(own));
 
         // Then
@@ -110,7 +110,7 @@ class ServiceClientTest {
     }
 
     private Path token(String text) throws IOException {
-        Path file = folder.resolve(text);
+        Path file = directory.resolve(text);
         Files.writeString(file, text);
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
@@ -126,9 +126,9 @@ class ServiceClientTest {
 
     private static String ask(String address, @Nullable Path authority, @Nullable Path token) {
         HttpAccess access = new HttpAccess(new TlsFiles(authority, null, null), token);
-        try (ServiceClient client = new ServiceClient(access, PATIENCE)) {
+        try (ServiceClient client = new ServiceClient(access, TIMEOUT)) {
             return new String(
-                    client.get(address, "/observations", PATIENCE).join(),
+                    client.get(address, "/observations", TIMEOUT).join(),
                     StandardCharsets.US_ASCII);
         }
     }

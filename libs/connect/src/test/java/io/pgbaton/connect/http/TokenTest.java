@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 class TokenTest {
 
     private final AtomicLong nanos = new AtomicLong();
-    private @TempDir Path folder;
+    private @TempDir Path directory;
     private Path file;
 
     @BeforeEach
     void aToken() throws IOException {
-        file = Files.createFile(folder.resolve("token"));
+        file = Files.createFile(directory.resolve("token"));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         Files.writeString(file, "first\n");
     }
@@ -33,12 +33,12 @@ class TokenTest {
         Files.writeString(file, "second\n");
 
         // When
-        String atOnce = token.current();
+        String immediately = token.current();
         nanos.addAndGet(Duration.ofMillis(1_001).toNanos());
         String later = token.current();
 
         // Then
-        assertThat(atOnce).isEqualTo("first");
+        assertThat(immediately).isEqualTo("first");
         assertThat(later).isEqualTo("second");
     }
 
@@ -57,7 +57,7 @@ class TokenTest {
 
     @Test
     void shouldReportWhatIsWrongWithTheFile() throws IOException {
-        Path missing = folder.resolve("missing");
+        Path missing = directory.resolve("missing");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Token(missing))
                 .withMessage(

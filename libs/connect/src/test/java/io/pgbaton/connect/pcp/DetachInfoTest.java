@@ -31,14 +31,14 @@ class DetachInfoTest {
         "600, , true, false, false"
     })
     void shouldDistinguishAManualDetachFromPgpoolsOwn(
-            int at, Integer failed, boolean rash, boolean streams, boolean byPerson) {
+            int at, Integer failed, boolean premature, boolean streams, boolean byPerson) {
         // Given
         LocalDateTime check = failed == null ? null : LED.plusSeconds(failed);
 
         // When
-        DetachInfo departure = new DetachInfo(LED.plusSeconds(at), check, LED, rash);
+        DetachInfo detachInfo = new DetachInfo(LED.plusSeconds(at), check, LED, premature);
 
         // Then
-        assertThat(departure.isManual(streams)).isEqualTo(byPerson);
+        assertThat(detachInfo.isManual(streams)).isEqualTo(byPerson);
     }
 }

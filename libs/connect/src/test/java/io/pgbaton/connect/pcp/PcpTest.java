@@ -34,13 +34,13 @@ class PcpTest {
     private static final Duration TIME = Duration.ofSeconds(20);
     private static final byte[] COMPLETE = texts('i', "CommandComplete");
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
     @AutoClose private final ScriptedServer server = new ScriptedServer();
     private Role user;
 
     @BeforeEach
     void writePassword() throws IOException {
-        Path file = Files.writeString(folder.resolve("pcp"), "secret\n");
+        Path file = Files.writeString(directory.resolve("pcp"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         user = new Role("baton", file);
     }

@@ -66,8 +66,8 @@ class PgpoolSettingsTest {
         "backend_clustering_mode, 3, set backend_clustering_mode",
         "backend_flag0, ALWAYS_PRIMARY|ALLOW_TO_FAILOVER, remove ALWAYS_PRIMARY from backend_flag0"
     })
-    void shouldNotBeManagedIfThatWouldBeHarmful(String name, String value, String cure) {
-        assertThat(with(name, value).unmanageableReason().orElseThrow()).contains(cure);
+    void shouldNotBeManagedIfThatWouldBeHarmful(String name, String value, String repair) {
+        assertThat(with(name, value).unmanageableReason().orElseThrow()).contains(repair);
     }
 
     /**

@@ -38,7 +38,7 @@ class PgDialerTest {
 
     private static final NodeAddress NOBODY = new NodeAddress("pg1", "127.0.0.1", 1);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final Vertx vertx = Vertx.vertx();
 
@@ -50,7 +50,7 @@ class PgDialerTest {
     @Test
     void shouldReportAWorldReadablePasswordFile() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("control"), "secret\n");
+        Path file = Files.writeString(directory.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
         // When
@@ -67,7 +67,7 @@ class PgDialerTest {
     @Test
     void shouldReportAMissingPasswordFile() {
         // Given
-        Path file = folder.resolve("none");
+        Path file = directory.resolve("none");
 
         // When
         NodeException refused = dial(file);
@@ -84,7 +84,7 @@ class PgDialerTest {
     @Test
     void shouldCloseASessionWithAnEndlessResult() throws Exception {
         // Given
-        Path file = Files.writeString(folder.resolve("monitor"), "secret\n");
+        Path file = Files.writeString(directory.resolve("monitor"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         NetServer endless =
                 vertx.createNetServer()
@@ -98,15 +98,15 @@ class PgDialerTest {
         Duration patient = Duration.ofMinutes(5);
 
         // When
-        NodeException told;
+        NodeException reported;
         try (Session session = new PgDialer(vertx).connect(address, login, patient)) {
-            told =
+            reported =
                     catchThrowableOfType(
                             NodeException.class, () -> session.query("SHOW CLIENTS", patient));
         }
 
         // Then
-        assertThat(told).hasMessageContaining("the query result exceeds the size limit");
+        assertThat(reported).hasMessageContaining("the query result exceeds the size limit");
     }
 
     /**
@@ -137,7 +137,7 @@ class PgDialerTest {
     @Test
     void shouldSendNoClearTextPasswordIfTheServerUsedAnotherMethodBefore() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("control"), "secret\n");
+        Path file = Files.writeString(directory.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         Buffer heard = Buffer.buffer();
         AtomicInteger logins = new AtomicInteger();
@@ -167,7 +167,7 @@ class PgDialerTest {
     @Test
     void shouldLogInIfTheServerHasAlwaysRequestedAClearTextPassword() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("control"), "secret\n");
+        Path file = Files.writeString(directory.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         Buffer heard = Buffer.buffer();
         NetServer server = listening(socket -> asks(socket, heard, IN_CLEAR));
@@ -194,11 +194,11 @@ class PgDialerTest {
 
     /** Sends an authentication request in two parts, and disconnects when the client responds. */
     private static void asks(NetSocket socket, Buffer heard, Buffer question) {
-        AtomicInteger said = new AtomicInteger();
+        AtomicInteger reported = new AtomicInteger();
         socket.handler(
                 words -> {
                     heard.appendBuffer(words);
-                    if (said.getAndIncrement() == 0) {
+                    if (reported.getAndIncrement() == 0) {
                         socket.write(question.getBuffer(0, 3));
                         socket.write(question.getBuffer(3, question.length()));
                     } else {

@@ -36,7 +36,7 @@ class UnfinishedLoginsTest {
     private static final Duration SHORT = Duration.ofMillis(100);
     private static final Duration PATIENT = Duration.ofMinutes(5);
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final Vertx server = Vertx.vertx();
     private final Vertx client = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
@@ -61,7 +61,7 @@ class UnfinishedLoginsTest {
                         .join()
                         .actualPort();
         address = new NodeAddress("pg1", "127.0.0.1", port);
-        Path file = Files.writeString(folder.resolve("monitor"), "secret\n");
+        Path file = Files.writeString(directory.resolve("monitor"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         fresh = new Login(new Role("pgbaton", file), "postgres", "a test", false);
         probe = fresh.resumable("probe");

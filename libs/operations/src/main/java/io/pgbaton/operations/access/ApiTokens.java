@@ -32,7 +32,7 @@ public record ApiTokens(Store store) {
     }
 
     /** Stores a token, and returns its new secret; empty if the name is taken. */
-    public Optional<String> add(ApiToken token, Requester by) {
+    public Optional<String> add(ApiToken token, Requester requester) {
         byte[] random = new byte[SECRET_BYTES];
         RANDOM.nextBytes(random);
         String secret = PREFIX + HexFormat.of().formatHex(random);
@@ -47,8 +47,11 @@ public record ApiTokens(Store store) {
                 new AuditLog(store, AuditLog.GLOBAL)
                         .commit(
                                 OperationRecord.of(
-                                        OperationType.TOKEN_ADD, by, token.created(), summary),
-                                by,
+                                        OperationType.TOKEN_ADD,
+                                        requester,
+                                        token.created(),
+                                        summary),
+                                requester,
                                 List.of(
                                         Change.create(
                                                 key(token.name()),
@@ -57,7 +60,7 @@ public record ApiTokens(Store store) {
     }
 
     /** Deletes a token, and returns false if there is none of that name. */
-    public boolean revoke(String name, Requester by, Instant now) {
+    public boolean revoke(String name, Requester requester, Instant now) {
         return store.get(key(name))
                 .filter(
                         found ->
@@ -65,10 +68,10 @@ public record ApiTokens(Store store) {
                                         .commit(
                                                 OperationRecord.of(
                                                         OperationType.TOKEN_REVOKE,
-                                                        by,
+                                                        requester,
                                                         now,
                                                         "name=" + name),
-                                                by,
+                                                requester,
                                                 List.of(Change.delete(key(name), found))))
                 .isPresent();
     }

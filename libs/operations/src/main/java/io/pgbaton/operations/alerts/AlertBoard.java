@@ -37,7 +37,7 @@ public final class AlertBoard implements AutoCloseable {
 
     private final Store store;
     private final String cluster;
-    private final @Nullable LeaderGuard fence;
+    private final @Nullable LeaderGuard leaderGuard;
     private final Consumer<Event> events;
 
     private final Map<Key<FiringAlert>, DesiredState> pending = new LinkedHashMap<>();
@@ -72,14 +72,17 @@ public final class AlertBoard implements AutoCloseable {
     /**
      * Creates the alert board of one cluster.
      *
-     * @param fence the decider's guard on etcd writes; null if the caller has none
+     * @param leaderGuard the decider's guard on etcd writes; null if the caller has none
      * @param events the consumer of the events for opened and resolved alerts
      */
     public AlertBoard(
-            Store store, String cluster, @Nullable LeaderGuard fence, Consumer<Event> events) {
+            Store store,
+            String cluster,
+            @Nullable LeaderGuard leaderGuard,
+            Consumer<Event> events) {
         this.store = store;
         this.cluster = cluster;
-        this.fence = fence;
+        this.leaderGuard = leaderGuard;
         this.events = events;
     }
 
@@ -232,7 +235,7 @@ public final class AlertBoard implements AutoCloseable {
     }
 
     private boolean commit(Change<FiringAlert> change) {
-        var revision = store.commit(fence, List.of(change));
+        var revision = store.commit(leaderGuard, List.of(change));
         synchronized (this) {
             FiringAlert value = change.value();
             if (revision.isEmpty()) {

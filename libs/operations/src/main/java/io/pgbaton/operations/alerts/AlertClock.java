@@ -10,17 +10,17 @@ import java.util.function.LongSupplier;
  */
 public final class AlertClock {
 
-    private static final int PACE = Integer.getInteger("telling.pace", 1);
+    private static final int SPEEDUP = Integer.getInteger("telling.pace", 1);
 
     private AlertClock() {}
 
     /** Returns a monotonic clock that runs faster than the given one by the configured factor. */
-    public static LongSupplier of(LongSupplier nanos) {
-        return () -> PACE * nanos.getAsLong();
+    public static LongSupplier of(LongSupplier nanoTime) {
+        return () -> SPEEDUP * nanoTime.getAsLong();
     }
 
     /** Returns the real time in which the given duration passes on the accelerated clock. */
     public static Duration toRealTime(Duration usual) {
-        return usual.dividedBy(PACE);
+        return usual.dividedBy(SPEEDUP);
     }
 }

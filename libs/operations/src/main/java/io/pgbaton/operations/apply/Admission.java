@@ -30,14 +30,17 @@ final class Admission {
      * pass.
      *
      * @param before the current spec; null if there is none or it cannot be parsed
-     * @param keys the cluster's keys in etcd
+     * @param snapshot the cluster's keys in etcd
      * @param adopted whether the stored topology is valid; if not, the checks that protect it are
      *     skipped
      */
     Optional<Refused> check(
-            ClusterSpec next, @Nullable ClusterSpec before, ClusterSnapshot keys, boolean adopted) {
+            ClusterSpec next,
+            @Nullable ClusterSpec before,
+            ClusterSnapshot snapshot,
+            boolean adopted) {
         Topology topology =
-                keys.get(Key.topology(next.name()))
+                snapshot.get(Key.topology(next.name()))
                         .filter(found -> adopted)
                         .map(Versioned::value)
                         .orElse(null);
@@ -48,7 +51,7 @@ final class Admission {
                                 + " was not stored, because it conflicts with other clusters:",
                         OtherClusters.objections(next, otherSpecs(next.name())));
         if (refused.isEmpty()) {
-            refused = checkMigration(keys).or(() -> checkEngineChange(next, keys));
+            refused = checkMigration(snapshot).or(() -> checkEngineChange(next, snapshot));
         }
         if (refused.isEmpty() && topology != null && before != null) {
             refused =
@@ -56,7 +59,7 @@ final class Admission {
                             "cluster "
                                     + next.name()
                                     + " is left as it is, because the file's changes to the sites are not allowed:",
-                            SiteChanges.objections(before, next, topology, busy(keys)));
+                            SiteChanges.objections(before, next, topology, busy(snapshot)));
         }
         if (refused.isEmpty() && topology != null && !engineDiscoversNodes(next, before)) {
             refused =
@@ -64,7 +67,7 @@ final class Admission {
                             "cluster "
                                     + next.name()
                                     + " is left as it is, because the file removes nodes that are still needed:",
-                            removals(next, topology, keys));
+                            removals(next, topology, snapshot));
         }
         if (refused.isEmpty() && topology != null && before != null) {
             refused =
@@ -81,13 +84,13 @@ final class Admission {
      * Refuses a change of engine after adoption, because neither engine takes over the other's
      * standbys, slots and synchronous replication.
      */
-    private static Optional<Refused> checkEngineChange(ClusterSpec next, ClusterSnapshot keys) {
-        return keys.declaredFile()
+    private static Optional<Refused> checkEngineChange(ClusterSpec next, ClusterSnapshot snapshot) {
+        return snapshot.declaredFile()
                 .readIfParsable()
                 .filter(
                         before ->
                                 before.engine() != next.engine()
-                                        && keys.get(Key.topology(next.name())).isPresent())
+                                        && snapshot.get(Key.topology(next.name())).isPresent())
                 .map(before -> before.engine().name().toLowerCase(Locale.ROOT))
                 .map(
                         engine ->
@@ -98,8 +101,8 @@ final class Admission {
     }
 
     /** Refuses a file that a running migration would overwrite. */
-    private static Optional<Refused> checkMigration(ClusterSnapshot keys) {
-        return keys.get(Migration.key(keys.cluster()))
+    private static Optional<Refused> checkMigration(ClusterSnapshot snapshot) {
+        return snapshot.get(Migration.key(snapshot.cluster()))
                 .map(Versioned::value)
                 .filter(migration -> !migration.targetInControl())
                 .map(
@@ -107,22 +110,22 @@ final class Admission {
                                 new Refused(
                                         "cluster %s is left as it is, because a migration is in progress; complete it first: %s"
                                                 .formatted(
-                                                        keys.cluster(),
+                                                        snapshot.cluster(),
                                                         Migration.command(
-                                                                keys.cluster(),
+                                                                snapshot.cluster(),
                                                                 migration.target())),
                                         List.of()));
     }
 
-    private static boolean busy(ClusterSnapshot keys) {
-        String cluster = keys.cluster();
-        return keys.get(Key.recovery(cluster))
+    private static boolean busy(ClusterSnapshot snapshot) {
+        String cluster = snapshot.cluster();
+        return snapshot.get(Key.recovery(cluster))
                         .filter(journal -> !journal.value().phase().terminal())
                         .isPresent()
-                || keys.get(Key.restoration(cluster))
+                || snapshot.get(Key.restoration(cluster))
                         .filter(order -> !order.value().hasEnded())
                         .isPresent()
-                || keys.get(Key.majorUpgrade(cluster))
+                || snapshot.get(Key.majorUpgrade(cluster))
                         .filter(order -> !order.value().hasEnded())
                         .isPresent();
     }
@@ -164,12 +167,12 @@ final class Admission {
     }
 
     private static List<String> removals(
-            ClusterSpec next, Topology topology, ClusterSnapshot keys) {
+            ClusterSpec next, Topology topology, ClusterSnapshot snapshot) {
         return RemovedNodes.objections(
                 next,
                 topology,
-                keys.get(Key.recovery(next.name())).map(Versioned::value).orElse(null),
-                keys.values(Key.epochsPrefix(next.name()), EpochRecord.class));
+                snapshot.get(Key.recovery(next.name())).map(Versioned::value).orElse(null),
+                snapshot.values(Key.epochsPrefix(next.name()), EpochRecord.class));
     }
 
     /** Returns the specs of all other clusters, skipping any that cannot be parsed. */

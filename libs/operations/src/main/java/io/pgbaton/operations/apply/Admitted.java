@@ -30,16 +30,16 @@ public final class Admitted implements Checked {
 
     private final Store store;
     private final ClusterFile file;
-    private final ClusterSnapshot keys;
+    private final ClusterSnapshot snapshot;
     private final RecoveryConsent recover;
     private final Optional<ClusterSpec> before;
 
-    Admitted(Store store, ClusterFile file, ClusterSnapshot keys, RecoveryConsent recover) {
+    Admitted(Store store, ClusterFile file, ClusterSnapshot snapshot, RecoveryConsent recover) {
         this.store = store;
         this.file = file;
-        this.keys = keys;
+        this.snapshot = snapshot;
         this.recover = recover;
-        this.before = keys.declaredFile().readIfParsable();
+        this.before = snapshot.declaredFile().readIfParsable();
     }
 
     /** Returns the spec that the file declares. */
@@ -57,13 +57,14 @@ public final class Admitted implements Checked {
      * soon as it is stored.
      */
     public boolean adopted() {
-        return !recover.recoveryRequested() && keys.get(Key.topology(keys.cluster())).isPresent();
+        return !recover.recoveryRequested()
+                && snapshot.get(Key.topology(snapshot.cluster())).isPresent();
     }
 
     /** Returns whether the cluster is adopted and its current file has exactly this text. */
     public boolean stillApplies() {
         return adopted()
-                && keys.declaredFile()
+                && snapshot.declaredFile()
                         .current()
                         .filter(stored -> stored.yaml().equals(file.yaml()))
                         .isPresent();
@@ -71,7 +72,7 @@ public final class Admitted implements Checked {
 
     /** Returns one line for each value that differs from the previously stored spec. */
     public List<String> changes() {
-        if (keys.declaredFile().current().isEmpty()) {
+        if (snapshot.declaredFile().current().isEmpty()) {
             return List.of();
         }
         return before.map(old -> SpecDifference.between(old, spec())).orElse(UNREADABLE);
@@ -113,20 +114,20 @@ public final class Admitted implements Checked {
     /** Returns what must be tried on the servers before the file is stored; empty if nothing. */
     public Optional<ChangedServers> serversToCheck(Trust trust, Instant now) {
         return knownServers(now)
-                .map(known -> new ChangedServers(keys, before.orElseThrow(), known, trust))
+                .map(known -> new ChangedServers(snapshot, before.orElseThrow(), known, trust))
                 .filter(changed -> !changed.isEmpty());
     }
 
     /** Without recorded identities, the addresses of the current file are the trusted ones. */
     private Optional<KnownServers> knownServers(Instant now) {
-        Topology topology = keys.value(Key.topology(keys.cluster()));
+        Topology topology = snapshot.value(Key.topology(snapshot.cluster()));
         if (!adopted()
                 || topology == null
                 || before.isEmpty()
                 || spec().engine() != ClusterSpec.Engine.STREAMING) {
             return Optional.empty();
         }
-        return Optional.ofNullable(keys.servers(spec()))
+        return Optional.ofNullable(snapshot.servers(spec()))
                 .or(
                         () ->
                                 Optional.of(
@@ -138,7 +139,7 @@ public final class Admitted implements Checked {
 
     /** Returns the changes that adopting the new cluster would make on its nodes. */
     public AdoptionPlan plan(AdoptionPreview nodes) {
-        return nodes.plan(spec(), recover.highestRecordedEpoch(keys));
+        return nodes.plan(spec(), recover.highestRecordedEpoch(snapshot));
     }
 
     /**
@@ -146,32 +147,33 @@ public final class Admitted implements Checked {
      *
      * @return the etcd revision, or empty if the stored file was changed concurrently
      */
-    public OptionalLong store(Requester by, Instant now) {
-        return store(by, now, Trust.NONE);
+    public OptionalLong store(Requester requester, Instant now) {
+        return store(requester, now, Trust.NONE);
     }
 
     /**
      * Stores the file together with an override that {@link #serversToCheck} has found to be
      * needed.
      */
-    public OptionalLong store(Requester by, Instant now, Trust trust) {
-        String author = by.author();
+    public OptionalLong store(Requester requester, Instant now, Trust trust) {
+        String author = requester.author();
         StoredSpec next = new StoredSpec(file.yaml(), author, now);
         List<Change<?>> changes =
-                new ArrayList<>(keys.declaredFile().changesToReplaceWith(next, spec()));
-        recover.consentChange(keys, author, now).ifPresent(changes::add);
+                new ArrayList<>(snapshot.declaredFile().changesToReplaceWith(next, spec()));
+        recover.consentChange(snapshot, author, now).ifPresent(changes::add);
         remembered(author, now).ifPresent(changes::add);
         knownServers(now)
-                .ifPresent(known -> changes.addAll(trust.changes(keys, known, author, now)));
+                .ifPresent(known -> changes.addAll(trust.changes(snapshot, known, author, now)));
         String summary =
                 summary()
                         + (trust.nodes().isEmpty()
                                 ? ""
                                 : "; trust=" + String.join(",", trust.nodes()));
         changes.addAll(
-                new AuditLog(store, keys.cluster())
+                new AuditLog(store, snapshot.cluster())
                         .changesToAdd(
-                                OperationRecord.of(OperationType.APPLY, by, now, summary), by));
+                                OperationRecord.of(OperationType.APPLY, requester, now, summary),
+                                requester));
         return ConfirmedWrite.commit(store, changes);
     }
 
@@ -184,7 +186,7 @@ public final class Admitted implements Checked {
     }
 
     private Optional<Change<?>> remembered(String author, Instant now) {
-        return file.tool().flatMap(tool -> tool.changeToRecordFile(keys, author, now));
+        return file.tool().flatMap(tool -> tool.changeToRecordFile(snapshot, author, now));
     }
 
     /**

@@ -46,9 +46,9 @@ public final class AdoptionWait {
      * @param revision the etcd revision of the stored spec; older records concern a previous spec
      * @param consented whether the operator has consented to recovering from etcd data loss
      */
-    public AdoptionEnd await(long revision, boolean consented, Duration patience) {
+    public AdoptionEnd await(long revision, boolean consented, Duration timeout) {
         Instant began = clock.instant();
-        Instant end = began.plus(patience);
+        Instant end = began.plus(timeout);
         while (true) {
             try {
                 Optional<Versioned<Topology>> topology = store.get(Key.topology(cluster));
@@ -56,8 +56,8 @@ public final class AdoptionWait {
                     return new AdoptionEnd.Adopted(topology.get().value());
                 }
                 Optional<Versioned<Refusal>> refusal = store.get(Key.refusal(cluster));
-                boolean stands = !clock.instant().isBefore(began.plus(REFUSAL_GRACE));
-                if (stands && refusal.isPresent() && refusal.get().modRevision() > revision) {
+                boolean persists = !clock.instant().isBefore(began.plus(REFUSAL_GRACE));
+                if (persists && refusal.isPresent() && refusal.get().modRevision() > revision) {
                     return new AdoptionEnd.Refused(refusal.get().value());
                 }
                 if (!consented

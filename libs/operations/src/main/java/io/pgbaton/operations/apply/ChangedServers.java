@@ -14,14 +14,14 @@ import java.util.function.LongConsumer;
  */
 public final class ChangedServers {
 
-    private final ClusterSnapshot keys;
+    private final ClusterSnapshot snapshot;
     private final KnownServers known;
     private final Trust trust;
     private final List<ClusterSpec.Node> nodes;
     private final AccessCheck access;
 
-    ChangedServers(ClusterSnapshot keys, ClusterSpec before, KnownServers known, Trust trust) {
-        this.keys = keys;
+    ChangedServers(ClusterSnapshot snapshot, ClusterSpec before, KnownServers known, Trust trust) {
+        this.snapshot = snapshot;
         this.known = known;
         this.trust = trust;
         this.nodes = ServerCheck.nodesToCheck(before, known, trust);
@@ -46,6 +46,7 @@ public final class ChangedServers {
      * @param sleep waits for the given number of milliseconds
      */
     public ServerReport check(NodeDialer dialer, LongConsumer sleep) {
-        return access.run(dialer, new ServerCheck(dialer, sleep, keys, known, trust).run(nodes));
+        return access.run(
+                dialer, new ServerCheck(dialer, sleep, snapshot, known, trust).run(nodes));
     }
 }

@@ -86,11 +86,11 @@ public final class ClusterFile {
      *     values that others have set
      */
     public Checked check(Store store, @Nullable String recover) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, spec.name());
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, spec.name());
         if (tool == null) {
-            return checkForLocalSite(store, keys, recover);
+            return checkForLocalSite(store, snapshot, recover);
         }
-        ThreeWayMerge.Merged merged = tool.merged(keys);
+        ThreeWayMerge.Merged merged = tool.merged(snapshot);
         if (!merged.conflicts().isEmpty()) {
             return new Refused(
                     "cluster %s is left as it is: %s and others have set the same keys to different values; copy the current values into the tool's file, or apply that file's values manually:"
@@ -103,18 +103,19 @@ public final class ClusterFile {
                         : ClusterSpecReader.read(
                                 merged.yaml(), "the file merged with other users' changes");
         return new ClusterFile(merged.yaml(), whole, tool, site)
-                .checkForLocalSite(store, keys, recover);
+                .checkForLocalSite(store, snapshot, recover);
     }
 
     /**
      * Determines the local site of a file with two sites, and checks the file in the form that is
      * stored for that site.
      */
-    private Checked checkForLocalSite(Store store, ClusterSnapshot keys, @Nullable String recover) {
+    private Checked checkForLocalSite(
+            Store store, ClusterSnapshot snapshot, @Nullable String recover) {
         Sites sites = spec.sites();
         if (sites == null) {
             return site == null
-                    ? check(store, keys, recover)
+                    ? check(store, snapshot, recover)
                     : new Refused(
                             "the cluster file of %s has no spec.sites; add it, or omit --site"
                                     .formatted(spec.name()),
@@ -123,7 +124,7 @@ public final class ClusterFile {
         String here =
                 site != null
                         ? site
-                        : keys.declaredFile()
+                        : snapshot.declaredFile()
                                 .readIfParsable()
                                 .map(ClusterSpec::sites)
                                 .map(Sites::here)
@@ -137,19 +138,19 @@ public final class ClusterFile {
         String text = SiteText.forSite(yaml, here);
         return new ClusterFile(
                         text, ClusterSpecReader.read(text, "the file for site " + here), tool, here)
-                .check(store, keys, recover);
+                .check(store, snapshot, recover);
     }
 
-    private Checked check(Store store, ClusterSnapshot keys, @Nullable String recover) {
+    private Checked check(Store store, ClusterSnapshot snapshot, @Nullable String recover) {
         RecoveryConsent consent = new RecoveryConsent(recover);
-        Optional<Refused> refused = consent.check(spec, keys);
+        Optional<Refused> refused = consent.check(spec, snapshot);
         if (refused.isPresent()) {
             return refused.get();
         }
-        Admitted admitted = new Admitted(store, this, keys, consent);
+        Admitted admitted = new Admitted(store, this, snapshot, consent);
         boolean adopted = admitted.adopted();
         ClusterSpec before = adopted ? admitted.previousSpec().orElse(null) : null;
-        refused = new Admission(store).check(spec, before, keys, adopted);
+        refused = new Admission(store).check(spec, before, snapshot, adopted);
         return refused.isPresent() ? refused.get() : admitted;
     }
 }

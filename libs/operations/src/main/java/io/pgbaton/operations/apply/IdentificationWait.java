@@ -24,9 +24,9 @@ public record IdentificationWait(Store store, InstantSource clock, LongConsumer 
      * previous address.
      */
     public List<String> awaitIdentification(
-            ClusterSpec spec, List<String> nodes, Duration patience) {
+            ClusterSpec spec, List<String> nodes, Duration timeout) {
         return Wait.every(POLL, clock, sleep)
-                .until(patience, () -> unidentified(spec, nodes), List::isEmpty);
+                .until(timeout, () -> unidentified(spec, nodes), List::isEmpty);
     }
 
     private List<String> unidentified(ClusterSpec spec, List<String> nodes) {

@@ -65,19 +65,23 @@ public final class ReceiverFile {
      *
      * @return the outcome, or empty if the receiver was changed concurrently
      */
-    public Optional<Outcome> store(Store store, Requester by, Instant now) {
+    public Optional<Outcome> store(Store store, Requester requester, Instant now) {
         Optional<Versioned<StoredSpec>> before = store.get(key);
         Outcome outcome = outcome(before);
         boolean same = outcome == Outcome.UNCHANGED;
         OperationRecord operation =
-                OperationRecord.of(OperationType.APPLY, by, now, "receiver=" + spec.name())
+                OperationRecord.of(OperationType.APPLY, requester, now, "receiver=" + spec.name())
                         .withResult(
                                 same ? OperationResult.UNCHANGED : OperationResult.SUCCEEDED, null);
         List<Change<StoredSpec>> changes =
                 same
                         ? List.of()
-                        : List.of(Change.put(key, before, new StoredSpec(yaml, by.author(), now)));
-        return new AuditLog(store, AuditLog.GLOBAL).commit(operation, by, changes)
+                        : List.of(
+                                Change.put(
+                                        key,
+                                        before,
+                                        new StoredSpec(yaml, requester.author(), now)));
+        return new AuditLog(store, AuditLog.GLOBAL).commit(operation, requester, changes)
                 ? Optional.of(outcome)
                 : Optional.empty();
     }

@@ -31,7 +31,7 @@ record RecoveryConsent(@Nullable String cluster) {
     }
 
     /** Returns a refusal if the consent names another cluster, or if etcd has lost nothing. */
-    Optional<Refused> check(ClusterSpec spec, ClusterSnapshot keys) {
+    Optional<Refused> check(ClusterSpec spec, ClusterSnapshot snapshot) {
         if (cluster == null) {
             return Optional.empty();
         }
@@ -41,9 +41,9 @@ record RecoveryConsent(@Nullable String cluster) {
                             .formatted(cluster, spec.name()));
         }
         boolean lost =
-                keys.get(Key.topology(spec.name())).isEmpty()
-                        || keys.get(Key.putBack(spec.name())).isPresent()
-                        || keys.get(Key.refusal(spec.name()))
+                snapshot.get(Key.topology(spec.name())).isEmpty()
+                        || snapshot.get(Key.putBack(spec.name())).isPresent()
+                        || snapshot.get(Key.refusal(spec.name()))
                                 .filter(refusal -> refusedAsEtcdBehind(refusal.value()))
                                 .isPresent();
         return lost
@@ -63,26 +63,28 @@ record RecoveryConsent(@Nullable String cluster) {
     }
 
     /** Returns the etcd change that stores the consent, if one is given. */
-    Optional<Change<?>> consentChange(ClusterSnapshot keys, String author, Instant now) {
+    Optional<Change<?>> consentChange(ClusterSnapshot snapshot, String author, Instant now) {
         if (cluster == null) {
             return Optional.empty();
         }
         Key<Consent> key = Key.consent(cluster);
-        return Optional.of(Change.put(key, keys.get(key), new Consent(author, now)));
+        return Optional.of(Change.put(key, snapshot.get(key), new Consent(author, now)));
     }
 
     /**
      * Returns the highest epoch recorded in etcd, or null if no consent is given and the cluster is
      * treated as new.
      */
-    @Nullable Epoch highestRecordedEpoch(ClusterSnapshot keys) {
+    @Nullable Epoch highestRecordedEpoch(ClusterSnapshot snapshot) {
         return cluster == null
                 ? null
                 : Stream.concat(
-                                keys.get(Key.topology(cluster)).stream()
+                                snapshot.get(Key.topology(cluster)).stream()
                                         .map(Versioned::value)
                                         .map(Topology::epoch),
-                                keys.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
+                                snapshot
+                                        .values(Key.epochsPrefix(cluster), EpochRecord.class)
+                                        .stream()
                                         .map(EpochRecord::epoch))
                         .max(Comparator.naturalOrder())
                         .orElse(Epoch.NONE);

@@ -79,8 +79,8 @@ final class RemovedNodes {
         if (candidate != null && next.node(candidate.node()).isEmpty()) {
             lines.add(candidate.node() + " is the candidate of" + until);
         }
-        boolean told = journal.oldPrimary().equals(topology.primary());
-        if (!told && next.node(journal.oldPrimary()).isEmpty()) {
+        boolean reported = journal.oldPrimary().equals(topology.primary());
+        if (!reported && next.node(journal.oldPrimary()).isEmpty()) {
             lines.add(journal.oldPrimary() + " is the old primary of" + until);
         }
         return lines;

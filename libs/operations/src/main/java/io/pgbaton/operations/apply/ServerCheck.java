@@ -30,7 +30,7 @@ final class ServerCheck {
 
     private final NodeDialer dialer;
     private final LongConsumer sleep;
-    private final ClusterSnapshot keys;
+    private final ClusterSnapshot snapshot;
     private final KnownServers known;
     private final Trust trust;
 
@@ -47,12 +47,12 @@ final class ServerCheck {
     ServerCheck(
             NodeDialer dialer,
             LongConsumer sleep,
-            ClusterSnapshot keys,
+            ClusterSnapshot snapshot,
             KnownServers known,
             Trust trust) {
         this.dialer = dialer;
         this.sleep = sleep;
-        this.keys = keys;
+        this.snapshot = snapshot;
         this.known = known;
         this.trust = trust;
     }
@@ -108,11 +108,11 @@ final class ServerCheck {
 
     private void identify(Identification identification, ClusterSpec.Node node) {
         String name = node.name();
-        Journal journal = keys.value(Key.recovery(keys.cluster()));
+        Journal journal = snapshot.value(Key.recovery(snapshot.cluster()));
         IdentityResult result =
                 identification.identify(
                         name,
-                        () -> keys.value(Key.startToken(keys.cluster(), name)),
+                        () -> snapshot.value(Key.startToken(snapshot.cluster(), name)),
                         journal != null && !journal.phase().terminal());
         switch (result) {
             case IdentityResult.Identified identified ->

@@ -40,11 +40,11 @@ final class ThreeWayMerge {
      * @param last the file that the tool applied last time; if null, missing values are added and
      *     nothing is removed
      * @param next the file that the tool applies now
-     * @param inForce the current file, regardless of who applied it
+     * @param current the current file, regardless of who applied it
      */
-    static Merged of(@Nullable String last, String next, String inForce) {
+    static Merged of(@Nullable String last, String next, String current) {
         ThreeWayMerge changes = new ThreeWayMerge();
-        Node now = YamlTree.read(inForce, true);
+        Node now = YamlTree.read(current, true);
         Object before = toPlainValue(now);
         Node merged =
                 changes.merge(
@@ -54,7 +54,7 @@ final class ThreeWayMerge {
                         now);
         String yaml =
                 merged == null || before.equals(toPlainValue(merged))
-                        ? inForce
+                        ? current
                         : YamlTree.write(merged);
         return new Merged(yaml, changes.conflicts);
     }

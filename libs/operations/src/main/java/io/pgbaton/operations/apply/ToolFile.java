@@ -21,14 +21,16 @@ record ToolFile(String tool, String yaml) {
      * Returns the current cluster file merged with the changes that the tool has made since its
      * last run.
      */
-    ThreeWayMerge.Merged merged(ClusterSnapshot keys) {
-        return keys.declaredFile()
+    ThreeWayMerge.Merged merged(ClusterSnapshot snapshot) {
+        return snapshot.declaredFile()
                 .current()
                 .map(StoredSpec::yaml)
                 .map(
                         now ->
                                 ThreeWayMerge.of(
-                                        last(keys).map(StoredSpec::yaml).orElse(null), yaml, now))
+                                        last(snapshot).map(StoredSpec::yaml).orElse(null),
+                                        yaml,
+                                        now))
                 .orElseGet(() -> new ThreeWayMerge.Merged(yaml, List.of()));
     }
 
@@ -36,16 +38,16 @@ record ToolFile(String tool, String yaml) {
      * Returns the etcd change that records this file for the tool's next run, or empty if it is
      * already recorded.
      */
-    Optional<Change<?>> changeToRecordFile(ClusterSnapshot keys, String author, Instant now) {
-        Key<StoredSpec> key = Key.appliedBy(keys.cluster(), tool);
-        Optional<Versioned<StoredSpec>> before = keys.get(key);
+    Optional<Change<?>> changeToRecordFile(ClusterSnapshot snapshot, String author, Instant now) {
+        Key<StoredSpec> key = Key.appliedBy(snapshot.cluster(), tool);
+        Optional<Versioned<StoredSpec>> before = snapshot.get(key);
         if (before.filter(last -> last.value().yaml().equals(yaml)).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(Change.put(key, before, new StoredSpec(yaml, author, now)));
     }
 
-    private Optional<StoredSpec> last(ClusterSnapshot keys) {
-        return keys.get(Key.appliedBy(keys.cluster(), tool)).map(Versioned::value);
+    private Optional<StoredSpec> last(ClusterSnapshot snapshot) {
+        return snapshot.get(Key.appliedBy(snapshot.cluster(), tool)).map(Versioned::value);
     }
 }

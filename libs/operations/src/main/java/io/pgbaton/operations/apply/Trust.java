@@ -29,7 +29,8 @@ public record Trust(List<String> nodes, String reason) {
      * Returns the changes that make the services accept the next server at each of these addresses,
      * and that record who decided so.
      */
-    List<Change<?>> changes(ClusterSnapshot keys, KnownServers known, String author, Instant now) {
+    List<Change<?>> changes(
+            ClusterSnapshot snapshot, KnownServers known, String author, Instant now) {
         if (nodes.isEmpty()) {
             return List.of();
         }
@@ -44,11 +45,11 @@ public record Trust(List<String> nodes, String reason) {
                                     node.host(), node.port(), null, "trusted by " + author, now));
             changes.add(
                     Change.create(
-                            Key.override(keys.cluster(), now, name),
+                            Key.override(snapshot.cluster(), now, name),
                             new IdentityOverride(name, node.endpoint(), author, reason, now)));
         }
-        Key<Identities> key = Key.identities(keys.cluster());
-        changes.add(Change.put(key, keys.get(key), identities));
+        Key<Identities> key = Key.identities(snapshot.cluster());
+        changes.add(Change.put(key, snapshot.get(key), identities));
         return changes;
     }
 }

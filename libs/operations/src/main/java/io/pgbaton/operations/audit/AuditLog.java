@@ -35,7 +35,7 @@ public final class AuditLog {
     static final int RETAINED_WITHOUT_CHANGE = 100;
 
     /** Each entry takes up to two deletions, and etcd allows 128 operations in a transaction. */
-    private static final int DELETED_AT_ONCE = 50;
+    private static final int DELETE_BATCH_SIZE = 50;
 
     private static final Logger LOG = Logger.getLogger(AuditLog.class);
 
@@ -48,14 +48,14 @@ public final class AuditLog {
     }
 
     /** Returns the changes that add a finished operation, for the transaction that performs it. */
-    public List<Change<?>> changesToAdd(OperationRecord finished, Requester by) {
-        return changes(new Stored(finished, null, by.fingerprint()));
+    public List<Change<?>> changesToAdd(OperationRecord finished, Requester requester) {
+        return changes(new Stored(finished, null, requester.fingerprint()));
     }
 
     /** Stores a finished operation atomically with its changes, and returns false on a conflict. */
     public boolean commit(
-            OperationRecord finished, Requester by, List<? extends Change<?>> changes) {
-        return commit(changesToAdd(finished, by), changes);
+            OperationRecord finished, Requester requester, List<? extends Change<?>> changes) {
+        return commit(changesToAdd(finished, requester), changes);
     }
 
     /**
@@ -65,7 +65,7 @@ public final class AuditLog {
      */
     public <T extends OperatorRequest> Optional<OperationRecord> submit(
             OperationRecord operation,
-            Requester by,
+            Requester requester,
             Key<T> key,
             Optional<Versioned<T>> before,
             T request) {
@@ -74,7 +74,7 @@ public final class AuditLog {
                 .ifPresent(old -> storeResult(old.value().id()));
         OperationRecord pending = RequestResults.update(operation, request);
         return commit(
-                        changes(new Stored(pending, request.id(), by.fingerprint())),
+                        changes(new Stored(pending, request.id(), requester.fingerprint())),
                         List.of(Change.put(key, before, request)))
                 ? Optional.of(pending)
                 : Optional.empty();
@@ -202,7 +202,7 @@ public final class AuditLog {
                                                         0,
                                                         group.getValue().size()
                                                                 - group.getKey().limit())))
-                .limit(DELETED_AT_ONCE)
+                .limit(DELETE_BATCH_SIZE)
                 .forEach(
                         old -> {
                             String id = old.value().operation().id();

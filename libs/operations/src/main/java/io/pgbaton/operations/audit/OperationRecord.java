@@ -40,15 +40,15 @@ public record OperationRecord(
 
     /** Returns the record of an operation that succeeds by being stored. */
     public static OperationRecord of(
-            OperationType type, Requester by, Instant now, String summary) {
+            OperationType type, Requester requester, Instant now, String summary) {
         return new OperationRecord(
-                by.id(),
+                requester.id(),
                 now,
                 type.label(),
                 false,
-                by.author(),
-                by.authentication(),
-                by.reason(),
+                requester.author(),
+                requester.authentication(),
+                requester.reason(),
                 summary,
                 OperationResult.SUCCEEDED,
                 null,

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EtcdMirror implements AutoCloseable {
 
-    private static final Duration LIST_EVERY = Duration.ofSeconds(30);
+    private static final Duration RELIST_INTERVAL = Duration.ofSeconds(30);
 
     private final Store store;
-    private final EtcdCache replica;
+    private final EtcdCache cache;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     private record Listener(String prefix, Runnable action) {
 
-        boolean hears(EtcdCache.ChangeBatch news) {
-            return news.changes().stream().anyMatch(change -> change.path().startsWith(prefix));
+        boolean hears(EtcdCache.ChangeBatch changes) {
+            return changes.changes().stream().anyMatch(change -> change.path().startsWith(prefix));
         }
     }
 
@@ -37,16 +37,16 @@ public final class EtcdMirror implements AutoCloseable {
     /** Creates a mirror of the keys with this prefix. All other keys appear to be absent. */
     public EtcdMirror(Store store, String prefix) {
         this.store = store;
-        this.replica =
+        this.cache =
                 new EtcdCache(
                         store,
                         prefix,
                         new EtcdCache.Listener() {
 
                             @Override
-                            public void changed(EtcdCache.ChangeBatch news) {
+                            public void changed(EtcdCache.ChangeBatch changes) {
                                 listeners.stream()
-                                        .filter(listener -> listener.hears(news))
+                                        .filter(listener -> listener.hears(changes))
                                         .forEach(listener -> listener.action().run());
                             }
 
@@ -59,7 +59,7 @@ public final class EtcdMirror implements AutoCloseable {
 
     /** Starts reading etcd in the background. Does not block, even if etcd is unreachable. */
     public void start() {
-        replica.startSyncing(LIST_EVERY);
+        cache.startSyncing(RELIST_INTERVAL);
     }
 
     /**
@@ -72,21 +72,21 @@ public final class EtcdMirror implements AutoCloseable {
 
     /** Returns whether all keys have been read at least once. */
     public boolean loaded() {
-        return replica.loaded();
+        return cache.loaded();
     }
 
     /** Returns whether etcd is currently reachable. */
     public boolean isReachable() {
-        return replica.isReachable();
+        return cache.isReachable();
     }
 
     /** Returns the cached entries with this prefix, sorted by path. */
     public List<RawEntry> entriesWithPrefix(String prefix) {
-        return replica.entriesUnder(prefix);
+        return cache.entriesUnder(prefix);
     }
 
     @Nullable RawEntry at(String path) {
-        return replica.entryAt(path).orElse(null);
+        return cache.entryAt(path).orElse(null);
     }
 
     /** Returns a read-only {@link Store} that is backed by this cache. */
@@ -99,7 +99,7 @@ public final class EtcdMirror implements AutoCloseable {
      * fails during an outage.
      */
     public Store viewIfCurrent() {
-        return replica.current() && replica.isReachable() ? view() : store;
+        return cache.current() && cache.isReachable() ? view() : store;
     }
 
     /** Returns a {@link #view} that does not query the status of the etcd members. */
@@ -109,6 +109,6 @@ public final class EtcdMirror implements AutoCloseable {
 
     @Override
     public void close() {
-        replica.close();
+        cache.close();
     }
 }

@@ -55,7 +55,7 @@ record MirroredStore(EtcdMirror mirror, Store store, boolean queriesMembers) imp
     }
 
     @Override
-    public OptionalLong commit(@Nullable LeaderGuard fence, List<Change<?>> changes) {
+    public OptionalLong commit(@Nullable LeaderGuard leaderGuard, List<Change<?>> changes) {
         throw onlyRead();
     }
 

@@ -126,7 +126,7 @@ public record PatroniState(
             String server =
                     ServerAddress.endpoint(
                             member.path("host").asText(),
-                            member.path("port").asInt(ConnectionString.USUAL_PORT));
+                            member.path("port").asInt(ConnectionString.DEFAULT_PORT));
             keys.put(
                     "members/" + name,
                     Json.write(

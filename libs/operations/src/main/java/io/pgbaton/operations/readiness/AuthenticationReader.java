@@ -113,10 +113,8 @@ final class AuthenticationReader {
      * Returns the lines of {@code pg_hba.conf} that would prevent the server from starting. The
      * role must be allowed to read the file.
      */
-    static List<String> hbaErrors(Session session, Duration patience) throws NodeException {
-        return Row.of(session.query(FLAWS, patience)).stream()
-                .map(row -> row.text("flaw"))
-                .toList();
+    static List<String> hbaErrors(Session session, Duration timeout) throws NodeException {
+        return Row.of(session.query(FLAWS, timeout)).stream().map(row -> row.text("flaw")).toList();
     }
 
     /** Parses an IP address as PostgreSQL prints it, dropping the zone of a link-local address. */

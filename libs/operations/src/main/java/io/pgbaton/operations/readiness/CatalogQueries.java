@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class CatalogQueries {
 
     private final Session session;
-    private final Duration patience;
+    private final Duration timeout;
 
-    CatalogQueries(Session session, Duration patience) throws NodeException {
+    CatalogQueries(Session session, Duration timeout) throws NodeException {
         this.session = session;
-        this.patience = patience;
-        session.query("savepoint profile", patience);
+        this.timeout = timeout;
+        session.query("savepoint profile", timeout);
     }
 
     /** One row of a result. */
@@ -53,7 +53,7 @@ final class CatalogQueries {
     }
 
     List<Row> rows(String sql) throws NodeException {
-        return Row.of(session.query(sql, patience));
+        return Row.of(session.query(sql, timeout));
     }
 
     /** Runs a query, and returns empty if the server responds with an error. */
@@ -64,7 +64,7 @@ final class CatalogQueries {
             if (e.kind() != NodeException.Kind.SQL) {
                 throw e;
             }
-            session.query("rollback to savepoint profile", patience);
+            session.query("rollback to savepoint profile", timeout);
             return Optional.empty();
         }
     }

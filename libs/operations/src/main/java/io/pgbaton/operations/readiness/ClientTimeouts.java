@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public final class ClientTimeouts {
 
-    private static final Duration SHORT = Duration.ofSeconds(20);
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(20);
     private static final Pattern VALUE = Pattern.compile("\\s*(\\d{1,9})\\s*(ms|s|min|h|d)?\\s*");
     private static final Map<String, Long> MILLIS =
             Map.of("ms", 1L, "s", 1_000L, "min", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
@@ -52,7 +52,7 @@ public final class ClientTimeouts {
     }
 
     private static boolean isShort(Duration timeout) {
-        return timeout.isPositive() && timeout.compareTo(SHORT) < 0;
+        return timeout.isPositive() && timeout.compareTo(SHORT_TIMEOUT) < 0;
     }
 
     /**

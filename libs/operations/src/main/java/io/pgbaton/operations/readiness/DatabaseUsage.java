@@ -36,9 +36,9 @@ public record DatabaseUsage(
     }
 
     /** Reads the usage of the session's database. Requires no privileges. */
-    public static DatabaseUsage read(Session session, Duration patience) throws NodeException {
+    public static DatabaseUsage read(Session session, Duration timeout) throws NodeException {
         DatabaseUsage usage = new DatabaseUsage(new TreeMap<>(), new TreeSet<>(), new TreeSet<>());
-        for (Row row : Row.of(session.query(QUERY, patience))) {
+        for (Row row : Row.of(session.query(QUERY, timeout))) {
             String name = row.text("name");
             switch (row.text("kind")) {
                 case "extension" -> usage.extensions.put(name, row.text("version"));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads {@link NodeFitness} from a node. Changes nothing and takes no lock. */
 public final class FitnessReader {
 
-    private static final String ABOUT =
+    private static final String SERVER_QUERY =
             """
             select host(inet_server_addr()) as address,
                    pg_is_in_recovery() as standby,
@@ -72,10 +72,10 @@ public final class FitnessReader {
             """
                     .formatted(ControlSession.APPLICATION_NAME, ControlSession.LOCK_KEY);
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    public FitnessReader(Duration patience) {
-        this.patience = patience;
+    public FitnessReader(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** Reads a node that pgbaton manages, connecting as the control role. */
@@ -85,13 +85,13 @@ public final class FitnessReader {
         List<String> names =
                 List.of(roles.control().user(), roles.monitor().user(), roles.replication().user());
         Login login = Login.readOnly(roles.control(), ControlSession.DATABASE);
-        try (Session session = dialer.connect(node.address(), login, patience)) {
-            NodeFacts facts = new NodeFactsReader(dialer, patience).read(session, spec, node);
-            new ProfileReader(patience).begin(session);
+        try (Session session = dialer.connect(node.address(), login, timeout)) {
+            NodeFacts facts = new NodeFactsReader(dialer, timeout).read(session, spec, node);
+            new ProfileReader(timeout).begin(session);
             NodeFitness.Logins logins =
                     new NodeFitness.Logins(
                             logins(session, names),
-                            nonNullValues(session.query(SUPERUSERS, patience), "pid"));
+                            nonNullValues(session.query(SUPERUSERS, timeout), "pid"));
             return read(session, names, grants(session, roles, facts), logins);
         }
     }
@@ -126,12 +126,12 @@ public final class FitnessReader {
             NodeFitness.Grants grants,
             NodeFitness.Logins logins)
             throws NodeException {
-        Rows about = session.query(ABOUT, patience);
-        ServerSettings settings = new SettingsReader(patience).read(session);
-        NodeProfile profile = new ProfileReader(patience).read(session);
+        Rows about = session.query(SERVER_QUERY, timeout);
+        ServerSettings settings = new SettingsReader(timeout).read(session);
+        NodeProfile profile = new ProfileReader(timeout).read(session);
         HbaRules hba = profile.authentication().hba();
         if (hba != null) {
-            settings = settings.withErrors(AuthenticationReader.hbaErrors(session, patience));
+            settings = settings.withErrors(AuthenticationReader.hbaErrors(session, timeout));
         }
         InetAddress source = sourceAddress(about.get(0, "address"));
         return new NodeFitness(
@@ -144,14 +144,14 @@ public final class FitnessReader {
                 about.isTrue(0, "standby")
                         ? List.of()
                         : nonNullValues(
-                                session.query(WEAK.formatted(Sql.literals(silent)), patience),
+                                session.query(WEAK.formatted(Sql.literals(silent)), timeout),
                                 "who"),
                 about.isTrue(0, "standby")
                         ? List.of()
-                        : AsynchronousSubscription.read(session, patience),
+                        : AsynchronousSubscription.read(session, timeout),
                 logins,
-                new WalRetentionReader(patience).read(session),
-                new HeadroomReader(patience).read(session),
+                new WalRetentionReader(timeout).read(session),
+                new HeadroomReader(timeout).read(session),
                 session.certificateExpiry(),
                 profile.withAddress(source));
     }
@@ -163,7 +163,7 @@ public final class FitnessReader {
         List<String> useful = new ArrayList<>(facts.lacking());
         useful.removeAll(needed);
         for (Grants.Grant grant : Grants.addedSinceFirstRelease(roles)) {
-            if (!session.query("select " + grant.check(), patience).isTrue()) {
+            if (!session.query("select " + grant.check(), timeout).isTrue()) {
                 useful.add(grant.statement());
             }
         }
@@ -182,7 +182,7 @@ public final class FitnessReader {
 
     private List<NodeFitness.Login> logins(Session session, List<String> roles)
             throws NodeException {
-        Rows rows = session.query(LOGINS.formatted(Sql.literals(roles)), patience);
+        Rows rows = session.query(LOGINS.formatted(Sql.literals(roles)), timeout);
         List<NodeFitness.Login> logins = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             String until = rows.get(row, "until");

@@ -9,14 +9,14 @@ import java.util.List;
  *
  * @param connections how many more unprivileged clients can connect
  * @param senders how many more standbys, backups and other WAL consumers can connect
- * @param ids how many transaction IDs remain before wraparound; the value of {@link #PLENTY} on a
- *     standby
+ * @param ids how many transaction IDs remain before wraparound; the value of {@link #UNLIMITED} on
+ *     a standby
  * @param database the database that is closest to wraparound
  */
 public record Headroom(long connections, long senders, long ids, String database) {
 
     /** Unlimited headroom, assumed for a server that cannot be queried now. */
-    public static final Headroom PLENTY =
+    public static final Headroom UNLIMITED =
             new Headroom(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, "");
 
     /**

@@ -12,7 +12,7 @@ public final class HeadroomReader {
      * Computes the headroom. Transaction IDs wrap around at an age of 2^31 (PostgreSQL manual,
      * "Routine Vacuuming"). The setting {@code reserved_connections} exists from version 16.
      */
-    private static final String LEFT =
+    private static final String QUERY =
             """
             select current_setting('max_connections')::int
                      - current_setting('superuser_reserved_connections')::int
@@ -27,19 +27,19 @@ public final class HeadroomReader {
                       from pg_database order by 2 desc limit 1) d\
             """;
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    public HeadroomReader(Duration patience) {
-        this.patience = patience;
+    public HeadroomReader(Duration timeout) {
+        this.timeout = timeout;
     }
 
     public Headroom read(Session session) throws NodeException {
-        Rows rows = session.query(LEFT, patience);
+        Rows rows = session.query(QUERY, timeout);
         String ids = rows.get(0, "ids");
         return new Headroom(
                 rows.bigint(0, "connections"),
                 rows.bigint(0, "senders"),
-                ids == null ? Headroom.PLENTY.ids() : Long.parseLong(ids),
+                ids == null ? Headroom.UNLIMITED.ids() : Long.parseLong(ids),
                 rows.text(0, "database"));
     }
 }

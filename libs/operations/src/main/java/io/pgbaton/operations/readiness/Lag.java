@@ -11,7 +11,7 @@ public final class Lag {
      * clients wait. A standby replays about 250 MB per second, and a switchover has two seconds in
      * total until it chooses the candidate.
      */
-    public static final long MOST = 16L << 20;
+    public static final long MAX_BYTES = 16L << 20;
 
     private Lag() {}
 

@@ -21,7 +21,7 @@ final class LoginFitness {
      * The connections that deciders may need on one node: two persistent ones, two opened alongside
      * them, and as many again for a successor.
      */
-    private static final int OF_DECIDERS = 8;
+    private static final int DECIDER_CONNECTIONS = 8;
 
     /**
      * How long before a password expires to warn, leaving enough time to find out where it is used.
@@ -104,11 +104,11 @@ final class LoginFitness {
         ClusterSpec.Credentials roles = spec.credentials();
         int monitors = 2 * spec.failover().vantages().size();
         if (role == null) {
-            return OF_DECIDERS + monitors;
+            return DECIDER_CONNECTIONS + monitors;
         }
         // A standby's broken connection may linger for a while alongside its new one.
         int standbys = 2 * (spec.nodes().size() - 1);
-        return (role.equals(roles.control().user()) ? OF_DECIDERS : 0)
+        return (role.equals(roles.control().user()) ? DECIDER_CONNECTIONS : 0)
                 + (role.equals(roles.monitor().user()) ? monitors : 0)
                 + (role.equals(roles.replication().user()) ? standbys : 0);
     }

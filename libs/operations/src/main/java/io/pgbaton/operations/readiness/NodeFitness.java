@@ -104,7 +104,7 @@ public record NodeFitness(
                 subscriptions,
                 logins,
                 WalRetention.UNKNOWN,
-                Headroom.PLENTY,
+                Headroom.UNLIMITED,
                 certifiedUntil,
                 profile);
     }

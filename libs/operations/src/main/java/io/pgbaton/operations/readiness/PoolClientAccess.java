@@ -58,7 +58,7 @@ public final class PoolClientAccess {
      * @param clients the clients to check; at least one
      */
     public List<ReadinessFinding> read(
-            Session session, Duration patience, String node, List<PoolClient> clients)
+            Session session, Duration timeout, String node, List<PoolClient> clients)
             throws NodeException {
         String sql =
                 REFUSALS.formatted(
@@ -66,7 +66,7 @@ public final class PoolClientAccess {
                         Sql.literals(
                                 clients.stream().map(PoolClient::database).distinct().toList()));
         Map<List<String>, Row> rows = new HashMap<>();
-        Row.of(session.query(sql, patience))
+        Row.of(session.query(sql, timeout))
                 .forEach(row -> rows.put(List.of(row.text("rolname"), row.text("datname")), row));
         List<ReadinessFinding> found = new ArrayList<>();
         for (PoolClient client : clients) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Reads a {@link NodeProfile} from a server that runs PostgreSQL 14 or later. Changes nothing. */
 public final class ProfileReader {
 
-    private static final String ABOUT =
+    private static final String SERVER_QUERY =
             """
             select host(inet_server_addr()) as address, pg_is_in_recovery() as standby, (%s) as files\
             """
@@ -56,15 +56,15 @@ public final class ProfileReader {
     private static final Map<String, Long> MILLISECONDS =
             Map.of("ms", 1L, "s", 1000L, "min", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    public ProfileReader(Duration patience) {
-        this.patience = patience;
+    public ProfileReader(Duration timeout) {
+        this.timeout = timeout;
     }
 
     /** Opens the transaction that {@link #read} needs, on a session that has none open. */
     public void begin(Session session) throws NodeException {
-        session.query("begin read only; set local search_path = pg_catalog, pg_temp", patience);
+        session.query("begin read only; set local search_path = pg_catalog, pg_temp", timeout);
     }
 
     /**
@@ -74,8 +74,8 @@ public final class ProfileReader {
      *     statistics
      */
     public NodeProfile read(Session session) throws NodeException {
-        CatalogQueries queries = new CatalogQueries(session, patience);
-        Row about = queries.rows(ABOUT).getFirst();
+        CatalogQueries queries = new CatalogQueries(session, timeout);
+        Row about = queries.rows(SERVER_QUERY).getFirst();
         Map<String, String> files = null;
         if (about.is("files")) {
             files = new TreeMap<>();

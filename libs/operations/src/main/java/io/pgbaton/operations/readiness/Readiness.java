@@ -34,13 +34,13 @@ public record Readiness(
         List<ReadinessFinding> unchecked) {
 
     /** The result with no known problems. */
-    public static final Readiness GOOD = new Readiness(List.of());
+    public static final Readiness NO_PROBLEMS = new Readiness(List.of());
 
     /**
      * The WAL receiver timeout above which standbys notice an unresponsive primary later than the
      * health-monitors do.
      */
-    private static final Duration LATE = Duration.ofSeconds(10);
+    private static final Duration MAX_RECEIVER_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * How long before a certificate expires to warn, leaving enough time to have a new one signed.
@@ -93,7 +93,7 @@ public record Readiness(
 
     /** Applies the readiness rules to a cluster that is run by the given manager. */
     public static Readiness of(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
             Collection<ReadinessFinding> tried,
@@ -101,7 +101,7 @@ public record Readiness(
         List<ReadinessFinding> found = new ArrayList<>(tried);
         SortedMap<String, String> unknown = new TreeMap<>();
         boolean synchronous =
-                keeper == ManagedBy.PGBATON
+                managedBy == ManagedBy.PGBATON
                         || nodes.values().stream()
                                 .anyMatch(of -> !of.inRecovery() && namesStandbys(of.settings()));
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -110,7 +110,7 @@ public record Readiness(
                 continue;
             }
             if (node.promotable()) {
-                found.addAll(hbaBlockers(keeper, spec, node.name(), fitness, nodes, unknown));
+                found.addAll(hbaBlockers(managedBy, spec, node.name(), fitness, nodes, unknown));
                 Duration delay = fitness.settings().time("recovery_min_apply_delay");
                 if (!delay.isZero()) {
                     found.add(
@@ -119,25 +119,25 @@ public record Readiness(
                                     "recovery_min_apply_delay is %s, and a failover waits for its replay: %s"
                                             .formatted(
                                                     Quantity.format(delay),
-                                                    delayRemedy(keeper, spec, nodes))));
+                                                    delayRemedy(managedBy, spec, nodes))));
                 }
             }
             if (node.promotable() || !fitness.inRecovery()) {
                 found.addAll(
-                        defectsAsPrimary(keeper, node.name(), fitness.settings(), synchronous));
+                        defectsAsPrimary(managedBy, node.name(), fitness.settings(), synchronous));
             }
-            if (keeper == ManagedBy.PGBATON) {
+            if (managedBy == ManagedBy.PGBATON) {
                 found.addAll(checkGrantsAndTimeouts(node.name(), fitness));
             }
-            found.addAll(rewindAndDurabilityFindings(keeper, spec, node.name(), fitness));
+            found.addAll(rewindAndDurabilityFindings(managedBy, spec, node.name(), fitness));
             found.addAll(LoginFitness.of(spec, node.name(), fitness.logins(), now));
             LoginFitness.checkReplicationAttribute(
                             spec, node.name(), fitness.profile().authentication())
                     .ifPresent(found::add);
-            found.addAll(SettingsFitness.of(keeper, spec, nodes, node.name(), fitness));
+            found.addAll(SettingsFitness.of(managedBy, spec, nodes, node.name(), fitness));
             found.addAll(
                     WalFitness.of(
-                            keeper,
+                            managedBy,
                             spec,
                             node.name(),
                             WalFitness.withDelayedSlotsActive(fitness.wal(), nodes),
@@ -180,7 +180,7 @@ public record Readiness(
      * @param synchronous whether the cluster relies on synchronous replication
      */
     private static List<ReadinessFinding> defectsAsPrimary(
-            ManagedBy keeper, String node, ServerSettings settings, boolean synchronous) {
+            ManagedBy managedBy, String node, ServerSettings settings, boolean synchronous) {
         List<ReadinessFinding> found = new ArrayList<>();
         if (synchronous) {
             settings.version()
@@ -196,7 +196,7 @@ public record Readiness(
                                     .formatted(
                                             ServerSettings.IDLE_SLOTS,
                                             Quantity.format(idle),
-                                            keeper.setAndReloadAdvice(
+                                            managedBy.setAndReloadAdvice(
                                                     ServerSettings.IDLE_SLOTS, "0"))));
         }
         return found;
@@ -207,7 +207,7 @@ public record Readiness(
      * it is the primary.
      */
     private static List<ReadinessFinding> hbaBlockers(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             String node,
             NodeFitness fitness,
@@ -239,9 +239,9 @@ public record Readiness(
                     if (follows == HbaRules.Access.NO) {
                         // Only pgbaton performs switchovers, after which the old primary must
                         // stream immediately.
-                        (of.inRecovery() || keeper == ManagedBy.PGBATON ? following : returning)
+                        (of.inRecovery() || managedBy == ManagedBy.PGBATON ? following : returning)
                                 .add(from);
-                    } else if (keeper == ManagedBy.PGBATON
+                    } else if (managedBy == ManagedBy.PGBATON
                             && hba.databaseAccess("postgres", role.user(), of.address(), mode)
                                     == HbaRules.Access.NO) {
                         rebuilt.add(from);
@@ -303,7 +303,7 @@ public record Readiness(
         Duration value = fitness.settings().time(setting);
         boolean ownValue =
                 fitness.settings().get(setting).next().equals(Parameters.PRIMARY_RECEIVER_TIMEOUT);
-        if (!ownValue && (value.isZero() || value.compareTo(LATE) > 0)) {
+        if (!ownValue && (value.isZero() || value.compareTo(MAX_RECEIVER_TIMEOUT) > 0)) {
             found.add(
                     ReadinessFinding.weak(
                             node,
@@ -320,7 +320,7 @@ public record Readiness(
      * promotion only if another promotable standby remains.
      */
     private static String delayRemedy(
-            ManagedBy keeper, ClusterSpec spec, Map<String, NodeFitness> nodes) {
+            ManagedBy managedBy, ClusterSpec spec, Map<String, NodeFitness> nodes) {
         boolean another =
                 spec.nodes().stream()
                         .filter(ClusterSpec.Node::promotable)
@@ -333,12 +333,12 @@ public record Readiness(
                                                         .time("recovery_min_apply_delay")
                                                         .isZero());
         return another
-                ? keeper.neverPromoteAdvice()
+                ? managedBy.neverPromoteAdvice()
                 : "remove the delay, or add a promotable standby without one";
     }
 
     private static List<ReadinessFinding> rewindAndDurabilityFindings(
-            ManagedBy keeper, ClusterSpec spec, String node, NodeFitness fitness) {
+            ManagedBy managedBy, ClusterSpec spec, String node, NodeFitness fitness) {
         List<ReadinessFinding> found = new ArrayList<>();
         ServerSettings settings = fitness.settings();
         if (!fitness.rewindable() && settings.isOffNow("full_page_writes")) {
@@ -346,7 +346,7 @@ public record Readiness(
                     ReadinessFinding.weak(
                             node,
                             "full_page_writes is off: pg_rewind cannot be used, so an old primary has to be re-cloned; "
-                                    + keeper.setAndReloadAdvice("full_page_writes", "on")));
+                                    + managedBy.setAndReloadAdvice("full_page_writes", "on")));
         }
         if (!fitness.rewindable()
                 && settings.isOffNow("wal_log_hints")
@@ -356,8 +356,8 @@ public record Readiness(
                             node,
                             "wal_log_hints and data checksums are off: pg_rewind cannot be used, so as an old primary it would have to be re-cloned; %s, then %s"
                                     .formatted(
-                                            keeper.setAdvice("wal_log_hints", "on"),
-                                            keeper.restart(spec, node))));
+                                            managedBy.setAdvice("wal_log_hints", "on"),
+                                            managedBy.restart(spec, node))));
         }
         if (!fitness.weak().isEmpty()) {
             found.add(

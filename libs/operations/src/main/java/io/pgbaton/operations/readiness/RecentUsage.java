@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentUsage implements DatabaseUsage.Source {
 
-    private static final Duration KEPT = Duration.ofMinutes(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration RETENTION = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A cached result. Exactly one of {@code usage} and {@code refusal} is null. */
     private record Answer(
@@ -27,23 +27,24 @@ public final class RecentUsage implements DatabaseUsage.Source {
 
     private final NodeDialer dialer;
     private final ClusterSpec spec;
-    private final LongSupplier nanos;
+    private final LongSupplier nanoTime;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
     /**
      * Creates an empty cache for one cluster.
      *
-     * @param nanos a monotonic clock
+     * @param nanoTime a monotonic clock
      */
-    public RecentUsage(NodeDialer dialer, ClusterSpec spec, LongSupplier nanos) {
+    public RecentUsage(NodeDialer dialer, ClusterSpec spec, LongSupplier nanoTime) {
         this.dialer = dialer;
         this.spec = spec;
-        this.nanos = nanos;
+        this.nanoTime = nanoTime;
     }
 
     @Override
     public DatabaseUsage of(String node, String database) throws NodeException {
-        answers.values().removeIf(answer -> nanos.getAsLong() - answer.at() > KEPT.toNanos());
+        answers.values()
+                .removeIf(answer -> nanoTime.getAsLong() - answer.at() > RETENTION.toNanos());
         Answer answer = answers.computeIfAbsent(database, _ -> read(node, database));
         DatabaseUsage usage = answer.usage();
         if (usage == null) {
@@ -59,11 +60,11 @@ public final class RecentUsage implements DatabaseUsage.Source {
 
     private Answer read(String node, String database) {
         Login login = Login.readOnly(spec.credentials().control(), database);
-        try (Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, PATIENCE)) {
-            new ProfileReader(PATIENCE).begin(session);
-            return new Answer(nanos.getAsLong(), DatabaseUsage.read(session, PATIENCE), null);
+        try (Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, TIMEOUT)) {
+            new ProfileReader(TIMEOUT).begin(session);
+            return new Answer(nanoTime.getAsLong(), DatabaseUsage.read(session, TIMEOUT), null);
         } catch (NodeException e) {
-            return new Answer(nanos.getAsLong(), null, e);
+            return new Answer(nanoTime.getAsLong(), null, e);
         }
     }
 }

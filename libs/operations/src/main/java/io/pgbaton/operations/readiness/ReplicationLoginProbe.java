@@ -40,7 +40,7 @@ public final class ReplicationLoginProbe {
     private static final String TIMEOUT = "set statement_timeout = '2s'";
 
     private static final String CANCELED = "57014";
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(4);
 
     private final NodeDialer dialer;
     private final ClusterSpec spec;
@@ -60,9 +60,9 @@ public final class ReplicationLoginProbe {
         String untested = "the current grants.sql has not been run";
         Login login = Login.readOnly(spec.credentials().control(), ControlSession.DATABASE);
         try (Session session =
-                dialer.connect(spec.nodeOrThrow(source).address(), login, PATIENCE)) {
-            if (session.query(GRANTED, PATIENCE).isTrue()) {
-                session.query(TIMEOUT, PATIENCE);
+                dialer.connect(spec.nodeOrThrow(source).address(), login, WAIT_TIMEOUT)) {
+            if (session.query(GRANTED, WAIT_TIMEOUT).isTrue()) {
+                session.query(TIMEOUT, WAIT_TIMEOUT);
                 for (String target : targets) {
                     attempts.add(attempt(session, source, target));
                 }
@@ -103,7 +103,7 @@ public final class ReplicationLoginProbe {
                                 Sql.literal(conninfo));
         for (int tries = 0; tries < 2; tries++) {
             try {
-                return session.query(sql, PATIENCE).single();
+                return session.query(sql, WAIT_TIMEOUT).single();
             } catch (NodeException e) {
                 if (!CANCELED.equals(e.sqlState())) {
                     throw e;

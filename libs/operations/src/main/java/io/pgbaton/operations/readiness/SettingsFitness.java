@@ -21,7 +21,7 @@ final class SettingsFitness {
 
     private static final String CORRECT = "; fix the error, and reload";
 
-    private final ManagedBy keeper;
+    private final ManagedBy managedBy;
     private final ClusterSpec spec;
     private final Map<String, NodeFitness> nodes;
     private final String node;
@@ -32,15 +32,15 @@ final class SettingsFitness {
     /**
      * The settings that were already reported, and need not be reported again as pending a restart.
      */
-    private final Set<String> told = new HashSet<>();
+    private final Set<String> reported = new HashSet<>();
 
     private SettingsFitness(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
             String node,
             NodeFitness fitness) {
-        this.keeper = keeper;
+        this.managedBy = managedBy;
         this.spec = spec;
         this.nodes = nodes;
         this.node = node;
@@ -54,17 +54,17 @@ final class SettingsFitness {
      * @param nodes all nodes that could be queried
      */
     static List<ReadinessFinding> of(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             Map<String, NodeFitness> nodes,
             String node,
             NodeFitness fitness) {
-        return new SettingsFitness(keeper, spec, nodes, node, fitness).defects();
+        return new SettingsFitness(managedBy, spec, nodes, node, fitness).defects();
     }
 
     private List<ReadinessFinding> defects() {
         checkConfigFileErrors(node, settings).ifPresent(found::add);
-        if (keeper == ManagedBy.PGBATON) {
+        if (managedBy == ManagedBy.PGBATON) {
             written();
         }
         targets();
@@ -85,7 +85,7 @@ final class SettingsFitness {
                 settings.byName().entrySet().stream()
                         .filter(setting -> setting.getValue().waits())
                         .map(Map.Entry::getKey)
-                        .filter(name -> !told.contains(name))
+                        .filter(name -> !reported.contains(name))
                         .toList();
         if (!waiting.isEmpty()) {
             weak(
@@ -185,7 +185,7 @@ final class SettingsFitness {
             checkRunningLimit(name);
             return;
         }
-        told.add(name);
+        reported.add(name);
         String text =
                 "%s is %d, but %s has %d: it could not be a standby of that node; %s"
                         .formatted(
@@ -216,7 +216,7 @@ final class SettingsFitness {
                         .max()
                         .orElse(0);
         if (fitness.inRecovery() && settings.now(name) < needed) {
-            told.add(name);
+            reported.add(name);
             found.add(
                     ReadinessFinding.unfit(
                             node,
@@ -237,7 +237,7 @@ final class SettingsFitness {
                             node,
                             "wal_level is minimal: no standby could stream from it; "
                                     + set("wal_level", "replica")));
-            told.add("wal_level");
+            reported.add("wal_level");
         } else if (less && leads()) {
             tell(
                     "wal_level",
@@ -257,14 +257,14 @@ final class SettingsFitness {
         int others = spec.allNodes().size() - 1;
         // A broken connection lingers for a while alongside its new one. The decider needs two
         // more.
-        few("max_wal_senders", 2L * others + (keeper == ManagedBy.PGBATON ? 2 : 0));
+        few("max_wal_senders", 2L * others + (managedBy == ManagedBy.PGBATON ? 2 : 0));
         long foreign =
                 fitness.wal().slots().stream().filter(slot -> !isOfAStandby(slot.name())).count();
         few("max_replication_slots", others + foreign + (spec.sites() == null ? 0 : 1));
     }
 
     private boolean isOfAStandby(String slot) {
-        return keeper == ManagedBy.PGBATON
+        return managedBy == ManagedBy.PGBATON
                 ? slot.startsWith("pgbaton_")
                 : spec.nodes().stream()
                         .anyMatch(other -> SlotNames.suffix(other.name()).equals(slot));
@@ -285,12 +285,12 @@ final class SettingsFitness {
      * WAL from before the failover. {@code node prepare} fetches that WAL from the new primary.
      */
     private void checkWalKeepSize() {
-        if (keeper != ManagedBy.PGBATON && settings.bytes("wal_keep_size") == 0) {
+        if (managedBy != ManagedBy.PGBATON && settings.bytes("wal_keep_size") == 0) {
             tell(
                     "wal_keep_size",
                     "wal_keep_size is 0: as an old primary it could not be rewound, and would have to be"
                             + " re-cloned; "
-                            + keeper.setAndReloadAdvice("wal_keep_size", "1GB"));
+                            + managedBy.setAndReloadAdvice("wal_keep_size", "1GB"));
         }
     }
 
@@ -303,7 +303,7 @@ final class SettingsFitness {
     }
 
     private String set(String name, String value) {
-        String command = keeper.setAdvice(name, value);
+        String command = managedBy.setAdvice(name, value);
         return settings.get(name).now().equals(value)
                 ? command
                 : command + ", then " + restartAdvice();
@@ -314,9 +314,9 @@ final class SettingsFitness {
         if (!settings.flaws().isEmpty()) {
             return "fix the errors in its configuration files before restarting it";
         }
-        return keeper == ManagedBy.PATRONI
-                ? keeper.restart(spec, node)
-                : restartPrimaryFirstAdvice().orElseGet(() -> keeper.restart(spec, node));
+        return managedBy == ManagedBy.PATRONI
+                ? managedBy.restart(spec, node)
+                : restartPrimaryFirstAdvice().orElseGet(() -> managedBy.restart(spec, node));
     }
 
     /**
@@ -354,7 +354,7 @@ final class SettingsFitness {
                                     .formatted(
                                             name,
                                             primary.getKey(),
-                                            keeper == ManagedBy.PGBATON
+                                            managedBy == ManagedBy.PGBATON
                                                     ? " (pgbaton hold keeps that from causing a failover)"
                                                     : ""));
                 }
@@ -364,7 +364,7 @@ final class SettingsFitness {
     }
 
     private void tell(String setting, String text) {
-        told.add(setting);
+        reported.add(setting);
         weak(text);
     }
 

@@ -93,19 +93,19 @@ public final class SettingsReader {
             "(select ''::text as name, ''::text as setting, ''::text as error, false as applied,"
                     + " 0 as seqno, ''::text as sourcefile, 0 as sourceline where false)";
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    public SettingsReader(Duration patience) {
-        this.patience = patience;
+    public SettingsReader(Duration timeout) {
+        this.timeout = timeout;
     }
 
     public ServerSettings read(Session session) throws NodeException {
-        boolean may = session.query(MAY_READ_FILES, patience).isTrue();
+        boolean may = session.query(MAY_READ_FILES, timeout).isTrue();
         String from = FILES.formatted(may ? VIEW : NO_VIEW);
         Rows rows =
                 session.query(
                         from + SETTINGS.formatted(Sql.literals(ServerSettings.NAMES), may),
-                        patience);
+                        timeout);
         SortedMap<String, ServerSettings.Setting> settings = new TreeMap<>();
         for (int row = 0; row < rows.size(); row++) {
             settings.put(
@@ -116,7 +116,7 @@ public final class SettingsReader {
                             rows.text(row, "source"),
                             rows.isTrue(row, "waits")));
         }
-        Rows wrong = session.query(from + FLAWS, patience);
+        Rows wrong = session.query(from + FLAWS, timeout);
         List<String> flaws = new ArrayList<>();
         for (int row = 0; row < wrong.size(); row++) {
             flaws.add(wrong.text(row, "flaw"));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * depend on. The only I/O is that of the {@link DatabaseUsage.Source}.
  */
 public record StandbyComparison(
-        ManagedBy keeper,
+        ManagedBy managedBy,
         ClusterSpec spec,
         AllowedDifferences allowed,
         DatabaseUsage.Source usage) {
@@ -28,7 +28,7 @@ public record StandbyComparison(
         List<Map.Entry<String, NodeProfile>> primaries =
                 nodes.entrySet().stream().filter(node -> !node.getValue().inRecovery()).toList();
         if (primaries.size() != 1) {
-            return Readiness.GOOD;
+            return Readiness.NO_PROBLEMS;
         }
         Map.Entry<String, NodeProfile> primary = primaries.getFirst();
         UsageSurvey survey =
@@ -48,7 +48,7 @@ public record StandbyComparison(
                 SettingDifferences.compare(pair, spec);
                 ExtensionDifferences.compare(pair, survey);
                 CollationDifferences.compare(pair, survey);
-                if (keeper == ManagedBy.PGBATON) {
+                if (managedBy == ManagedBy.PGBATON) {
                     // Other failover managers have their own ways to preserve slots.
                     SlotDifferences.compare(pair);
                 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UsageSurvey {
 
-    private static final int MOST = 100;
+    private static final int MAX_DATABASES = 100;
 
     private final DatabaseUsage.Source source;
     private final String primary;
@@ -42,7 +42,8 @@ final class UsageSurvey {
     private Map<String, DatabaseUsage> read() {
         if (read == null) {
             read = new TreeMap<>();
-            for (String database : databases.subList(0, Math.min(MOST, databases.size()))) {
+            for (String database :
+                    databases.subList(0, Math.min(MAX_DATABASES, databases.size()))) {
                 try {
                     read.put(database, source.of(primary, database));
                 } catch (NodeException e) {

@@ -24,7 +24,7 @@ final class WalFitness {
      * The amount of WAL that an inactive slot may retain without a warning. A consumer that is
      * merely restarting leaves less behind.
      */
-    private static final long OF_AN_ABSENCE = 256L << 20;
+    private static final long INACTIVE_SLOT_BYTES = 256L << 20;
 
     /**
      * Matches the slots of a major upgrade, which have no consumer for as long as it takes to copy
@@ -32,19 +32,19 @@ final class WalFitness {
      */
     private static final Pattern UPGRADE = Pattern.compile("pgbaton_(upgrade|back)_");
 
-    private final ManagedBy keeper;
+    private final ManagedBy managedBy;
     private final ClusterSpec spec;
     private final String node;
     private final WalRetention wal;
     private final ServerSettings settings;
 
     private WalFitness(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             String node,
             WalRetention wal,
             ServerSettings settings) {
-        this.keeper = keeper;
+        this.managedBy = managedBy;
         this.spec = spec;
         this.node = node;
         this.wal = wal;
@@ -52,12 +52,12 @@ final class WalFitness {
     }
 
     static List<ReadinessFinding> of(
-            ManagedBy keeper,
+            ManagedBy managedBy,
             ClusterSpec spec,
             String node,
             WalRetention wal,
             ServerSettings settings) {
-        return new WalFitness(keeper, spec, node, wal, settings).defects();
+        return new WalFitness(managedBy, spec, node, wal, settings).defects();
     }
 
     /**
@@ -118,7 +118,7 @@ final class WalFitness {
      */
     private long warningThreshold() {
         long wanted = settings.bytes("max_wal_size") + settings.bytes("wal_keep_size");
-        return Math.max(2 * wanted, wanted + OF_AN_ABSENCE);
+        return Math.max(2 * wanted, wanted + INACTIVE_SLOT_BYTES);
     }
 
     private Optional<String> told(WalRetention.Slot slot) {
@@ -132,7 +132,9 @@ final class WalFitness {
         boolean upgrade = UPGRADE.matcher(slot.name()).lookingAt();
         boolean archive = slot.name().equals(SlotNames.ARCHIVE);
         if (slot.kept()
-                <= (slot.active() || upgrade || archive ? warningThreshold() : OF_AN_ABSENCE)) {
+                <= (slot.active() || upgrade || archive
+                        ? warningThreshold()
+                        : INACTIVE_SLOT_BYTES)) {
             return Optional.empty();
         }
         String keeps = "retains " + megabytes(slot.kept()) + " of WAL for ";
@@ -147,7 +149,7 @@ final class WalFitness {
                                             standby.get(),
                                             since(slot.idleSince()),
                                             bound,
-                                            keeper == ManagedBy.PGBATON
+                                            managedBy == ManagedBy.PGBATON
                                                     ? ", or remove it from the cluster file"
                                                     : ""));
         }
@@ -186,7 +188,7 @@ final class WalFitness {
                                     .formatted(
                                             standby,
                                             SlotInvalidation.cause(slot.invalidation()),
-                                            keeper.recloneAdvice(spec, standby)));
+                                            managedBy.recloneAdvice(spec, standby)));
             case "unreserved" ->
                     Optional.of(
                             "is about to remove WAL that %s needs (max_slot_wal_keep_size): start that standby now"
@@ -223,7 +225,7 @@ final class WalFitness {
             return Optional.of("a node of site " + sites.other());
         }
         String prefix =
-                keeper == ManagedBy.PGBATON ? "pgbaton_(\\d+|delayed)_" : "(pgbaton_\\d+_)?";
+                managedBy == ManagedBy.PGBATON ? "pgbaton_(\\d+|delayed)_" : "(pgbaton_\\d+_)?";
         return spec.allNodes().stream()
                 .map(ClusterSpec.Node::name)
                 .filter(name -> slot.matches(prefix + SlotNames.suffix(name)))

@@ -38,19 +38,19 @@ public final class WalRetentionReader {
                and last_failed_time > coalesce(last_archived_time, '-infinity')\
             """;
 
-    private static final String MAY_LOOK =
+    private static final String PRIVILEGE_QUERY =
             "select has_function_privilege('pg_ls_waldir()', 'execute')";
 
     private static final String SIZE = "select coalesce(sum(size), 0)::bigint from pg_ls_waldir()";
 
-    private final Duration patience;
+    private final Duration timeout;
 
-    public WalRetentionReader(Duration patience) {
-        this.patience = patience;
+    public WalRetentionReader(Duration timeout) {
+        this.timeout = timeout;
     }
 
     public WalRetention read(Session session) throws NodeException {
-        Rows rows = session.query(SLOTS, patience);
+        Rows rows = session.query(SLOTS, timeout);
         List<WalRetention.Slot> slots = new ArrayList<>();
         for (int row = 0; row < rows.size(); row++) {
             slots.add(
@@ -63,10 +63,10 @@ public final class WalRetentionReader {
                             rows.get(row, "invalidation")));
         }
         long size =
-                session.query(MAY_LOOK, patience).isTrue()
-                        ? Long.parseLong(session.query(SIZE, patience).singleText())
+                session.query(PRIVILEGE_QUERY, timeout).isTrue()
+                        ? Long.parseLong(session.query(SIZE, timeout).singleText())
                         : -1;
-        return new WalRetention(size, slots, instant(session.query(ARCHIVER, patience).single()));
+        return new WalRetention(size, slots, instant(session.query(ARCHIVER, timeout).single()));
     }
 
     private static @Nullable Instant instant(@Nullable String seconds) {

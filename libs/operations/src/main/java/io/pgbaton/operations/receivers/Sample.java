@@ -20,7 +20,7 @@ public record Sample(
         @Nullable String trouble) {
 
     /** The longest time that a requester waits for the result of a test notification. */
-    public static final Duration PATIENCE = Duration.ofSeconds(30);
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     public Sample tried(Instant now, @Nullable String why) {
         return new Sample(id, author, asked, now, why);

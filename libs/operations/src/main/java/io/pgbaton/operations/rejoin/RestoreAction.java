@@ -23,13 +23,13 @@ public sealed interface RestoreAction {
     record Wait(String why) implements RestoreAction {}
 
     /** Restore from the backup repository, because this node is the source. */
-    record Restore(Restoration order) implements RestoreAction {}
+    record Restore(Restoration restoration) implements RestoreAction {}
 
     /** Copy the restored data from another node. */
-    record Copy(Restoration order, String from) implements RestoreAction {}
+    record Copy(Restoration restoration, String from) implements RestoreAction {}
 
     /** Return to the node's previous data, because the restore was canceled. */
-    record Undo(Restoration order) implements RestoreAction {}
+    record Undo(Restoration restoration) implements RestoreAction {}
 
     /**
      * Decides the node's action. The source restores only after every node that could acknowledge a
@@ -39,7 +39,7 @@ public sealed interface RestoreAction {
      * @param restored the id of the restore that produced the node's current data; empty if none
      *     did
      * @param data whether the node has any data of this cluster
-     * @param order the latest restore request; null if there has been none
+     * @param restoration the latest restore request; null if there has been none
      * @param nodes the progress that each node has reported, for any request
      * @param concerned every node that is declared or recorded in etcd
      * @param primary the sealed primary; null if there is none
@@ -49,41 +49,42 @@ public sealed interface RestoreAction {
             String node,
             String restored,
             boolean data,
-            @Nullable Restoration order,
+            @Nullable Restoration restoration,
             Map<String, RestoreProgress> nodes,
             Set<String> concerned,
             @Nullable String primary) {
-        if (order == null) {
+        if (restoration == null) {
             return Optional.empty();
         }
-        boolean made = order.id().equals(restored);
-        if (order.state() == Restoration.State.DONE) {
+        boolean made = restoration.id().equals(restored);
+        if (restoration.state() == Restoration.State.DONE) {
             // The node missed the restore and must be copied. Its timeline number may have been
             // reused since, so pg_rewind could confuse the two timelines.
             return Optional.ofNullable(primary)
                     .filter(source -> data && !made && !source.equals(node))
-                    .map(source -> new Copy(order, source));
+                    .map(source -> new Copy(restoration, source));
         }
-        if (order.state() == Restoration.State.CANCELLED) {
-            return made ? Optional.of(new Undo(order)) : Optional.empty();
+        if (restoration.state() == Restoration.State.CANCELLED) {
+            return made ? Optional.of(new Undo(restoration)) : Optional.empty();
         }
         if (made) {
             return Optional.of(new Start());
         }
-        if (!node.equals(order.source())) {
-            boolean ready = hasReported(order, nodes, order.source(), Step.READY);
+        if (!node.equals(restoration.source())) {
+            boolean ready = hasReported(restoration, nodes, restoration.source(), Step.READY);
             return Optional.of(
                     ready
-                            ? new Copy(order, order.source())
-                            : new Wait("is waiting for the restored data on " + order.source()));
+                            ? new Copy(restoration, restoration.source())
+                            : new Wait(
+                                    "is waiting for the restored data on " + restoration.source()));
         }
         Set<String> running = new TreeSet<>(concerned);
         running.remove(node);
-        running.removeAll(order.gone());
-        running.removeIf(other -> hasReported(order, nodes, other, Step.STOPPED));
+        running.removeAll(restoration.gone());
+        running.removeIf(other -> hasReported(restoration, nodes, other, Step.STOPPED));
         return Optional.of(
                 running.isEmpty()
-                        ? new Restore(order)
+                        ? new Restore(restoration)
                         : new Wait(
                                 "is waiting for these nodes to stop: "
                                         + String.join(", ", running)));
@@ -97,17 +98,21 @@ public sealed interface RestoreAction {
      * @param nodes the progress that each node has reported, for any request
      */
     static Set<String> awaited(
-            Restoration order, Collection<String> declared, Map<String, RestoreProgress> nodes) {
+            Restoration restoration,
+            Collection<String> declared,
+            Map<String, RestoreProgress> nodes) {
         Set<String> awaited = new TreeSet<>(declared);
-        awaited.removeAll(order.gone());
-        awaited.removeIf(node -> hasReported(order, nodes, node, Step.READY));
+        awaited.removeAll(restoration.gone());
+        awaited.removeIf(node -> hasReported(restoration, nodes, node, Step.READY));
         return awaited;
     }
 
     /** Returns whether a node has reported the given step of this restore, or a later one. */
     private static boolean hasReported(
-            Restoration order, Map<String, RestoreProgress> nodes, String node, Step step) {
+            Restoration restoration, Map<String, RestoreProgress> nodes, String node, Step step) {
         RestoreProgress its = nodes.get(node);
-        return its != null && its.order().equals(order.id()) && its.step().compareTo(step) >= 0;
+        return its != null
+                && its.order().equals(restoration.id())
+                && its.step().compareTo(step) >= 0;
     }
 }

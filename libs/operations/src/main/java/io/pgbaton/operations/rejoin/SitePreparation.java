@@ -77,8 +77,8 @@ public record SitePreparation(
      * rewind but was not shut down cleanly starts first, and is restarted later.
      */
     private boolean shouldRebuildNow(Preparation.Node node, Data data, Topology topology) {
-        Rejoin.How cure = requiredRebuild(node.name());
-        return cure != null
+        Rejoin.How repair = requiredRebuild(node.name());
+        return repair != null
                 && spec.isRemote(topology.primary())
                 && (known.journal() == null || known.journal().phase().terminal())
                 && (requiresReclone(node.name(), data) ? node.mayReclone() : data.stopped());

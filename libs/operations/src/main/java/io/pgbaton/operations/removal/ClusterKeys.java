@@ -63,8 +63,8 @@ final class ClusterKeys {
                 : Optional.of(Change.replace(Key.fleet(), ledger, others));
     }
 
-    static <T> Change<T> deletion(ClusterSnapshot keys, Key<T> key) {
-        return keys.get(key)
+    static <T> Change<T> deletion(ClusterSnapshot snapshot, Key<T> key) {
+        return snapshot.get(key)
                 .map(found -> Change.delete(key, found))
                 .orElseGet(() -> new Change<>(key, 0, null, 0));
     }

@@ -40,7 +40,7 @@ public final class ClusterRemoval {
     /** By default, etcd allows at most 128 operations in one transaction. */
     private static final int BATCH = 100;
 
-    private static final int MOST_CONFLICTS = 10;
+    private static final int MAX_CONFLICTS = 10;
 
     private final Store store;
     private final String cluster;
@@ -90,16 +90,16 @@ public final class ClusterRemoval {
 
     /** Runs the pre-flight checks, and changes nothing. An interrupted removal has no blockers. */
     public Plan plan() {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        Optional<StoredSpec> declared = keys.declaredFile().current();
-        ClusterSpec spec = parse(declared.orElseGet(() -> pending(keys).file()));
-        Topology topology = keys.value(Key.topology(cluster));
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        Optional<StoredSpec> declared = snapshot.declaredFile().current();
+        ClusterSpec spec = parse(declared.orElseGet(() -> pending(snapshot).file()));
+        Topology topology = snapshot.value(Key.topology(cluster));
         if (topology == null && declared.isEmpty()) {
-            topology = pending(keys).topology();
+            topology = pending(snapshot).topology();
         }
         return new Plan(
-                release(keys, spec, topology).map(NodeRelease::nodes).orElse(List.of()),
-                declared.isPresent() ? blockers(keys, spec) : List.of());
+                release(snapshot, spec, topology).map(NodeRelease::nodes).orElse(List.of()),
+                declared.isPresent() ? blockers(snapshot, spec) : List.of());
     }
 
     /**
@@ -111,29 +111,29 @@ public final class ClusterRemoval {
         withdrawFile(author, reason);
         try (DeciderRole role = DeciderRole.take(store, cluster, clock.instant(), sleep)) {
             withdrawTopology(role);
-            ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-            PendingRemoval removal = pending(keys);
+            ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+            PendingRemoval removal = pending(snapshot);
             List<String> failures =
-                    release(keys, parse(removal.file()), removal.topology())
-                            .map(nodes -> nodes.releaseAll(role.fence().token(), role))
+                    release(snapshot, parse(removal.file()), removal.topology())
+                            .map(nodes -> nodes.releaseAll(role.leaderGuard().token(), role))
                             .orElse(List.of());
             if (!failures.isEmpty()) {
                 throw unfinished(cluster, String.join("; ", failures));
             }
             deleteHistory(role);
-            commitRemoval(role, keys, Requester.selfDeclared(author, reason));
+            commitRemoval(role, snapshot, Requester.selfDeclared(author, reason));
         } catch (StepGuard.LeadershipLost e) {
             throw unfinished(cluster, String.valueOf(e.getMessage()));
         }
     }
 
     private void withdrawFile(String author, String reason) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        Optional<StoredSpec> declared = keys.declaredFile().current();
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        Optional<StoredSpec> declared = snapshot.declaredFile().current();
         if (declared.isEmpty()) {
             return;
         }
-        List<String> blockers = blockers(keys, parse(declared.get()));
+        List<String> blockers = blockers(snapshot, parse(declared.get()));
         if (!blockers.isEmpty()) {
             throw refused(cluster, blockers);
         }
@@ -142,9 +142,9 @@ public final class ClusterRemoval {
                 new PendingRemoval(author, reason, clock.instant(), declared.get(), null);
         List<Change<?>> changes =
                 List.of(
-                        Change.put(key, keys.get(key), removal),
-                        ClusterKeys.deletion(keys, Key.spec(cluster)),
-                        ClusterKeys.deletion(keys, Key.file(cluster)));
+                        Change.put(key, snapshot.get(key), removal),
+                        ClusterKeys.deletion(snapshot, Key.spec(cluster)),
+                        ClusterKeys.deletion(snapshot, Key.file(cluster)));
         if (store.commit(null, changes).isEmpty()) {
             throw refused(cluster, List.of("its cluster file was changed concurrently"));
         }
@@ -152,22 +152,22 @@ public final class ClusterRemoval {
 
     /** The previous decider may have started an operation before it resigned. */
     private void withdrawTopology(DeciderRole role) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        Topology topology = keys.value(Key.topology(cluster));
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        Topology topology = snapshot.value(Key.topology(cluster));
         if (topology == null) {
             return;
         }
         Key<PendingRemoval> key = PendingRemoval.key(cluster);
-        PendingRemoval removal = pending(keys);
+        PendingRemoval removal = pending(snapshot);
         ClusterSpec spec = parse(removal.file());
-        List<String> blockers = blockers(keys, spec);
+        List<String> blockers = blockers(snapshot, spec);
         if (!blockers.isEmpty()) {
             List<Change<?>> undo =
                     new ArrayList<>(
                             new DeclaredFile(null, null, null)
                                     .changesToReplaceWith(removal.file(), spec));
-            undo.add(ClusterKeys.deletion(keys, key));
-            if (store.commit(role.fence(), undo).isEmpty()) {
+            undo.add(ClusterKeys.deletion(snapshot, key));
+            if (store.commit(role.leaderGuard(), undo).isEmpty()) {
                 throw changedConcurrently();
             }
             throw refused(cluster, blockers);
@@ -175,8 +175,8 @@ public final class ClusterRemoval {
         if (!commitIfUndeclared(
                 role,
                 List.of(
-                        Change.put(key, keys.get(key), removal.withTopology(topology)),
-                        ClusterKeys.deletion(keys, Key.topology(cluster))))) {
+                        Change.put(key, snapshot.get(key), removal.withTopology(topology)),
+                        ClusterKeys.deletion(snapshot, Key.topology(cluster))))) {
             throw changedConcurrently();
         }
     }
@@ -189,27 +189,27 @@ public final class ClusterRemoval {
             if (batch.isEmpty()) {
                 return;
             }
-            if (!commitIfUndeclared(role, batch) && ++conflicts == MOST_CONFLICTS) {
+            if (!commitIfUndeclared(role, batch) && ++conflicts == MAX_CONFLICTS) {
                 throw changedConcurrently();
             }
         }
     }
 
     /** Commits the last transaction of the removal. */
-    private void commitRemoval(DeciderRole role, ClusterSnapshot keys, Requester by) {
+    private void commitRemoval(DeciderRole role, ClusterSnapshot snapshot, Requester requester) {
         List<Change<?>> changes =
                 new ArrayList<>(
                         new AuditLog(store, cluster)
                                 .changesToAdd(
                                         OperationRecord.of(
                                                 OperationType.CLUSTER_REMOVE,
-                                                by,
+                                                requester,
                                                 clock.instant(),
                                                 ""),
-                                        by));
-        changes.add(ClusterKeys.deletion(keys, PendingRemoval.key(cluster)));
-        changes.add(ClusterKeys.deletion(keys, Key.identities(cluster)));
-        changes.add(ClusterKeys.deletion(keys, Key.decider(cluster)));
+                                        requester));
+        changes.add(ClusterKeys.deletion(snapshot, PendingRemoval.key(cluster)));
+        changes.add(ClusterKeys.deletion(snapshot, Key.identities(cluster)));
+        changes.add(ClusterKeys.deletion(snapshot, Key.decider(cluster)));
         if (!commitIfUndeclared(role, changes)) {
             throw changedConcurrently();
         }
@@ -220,13 +220,13 @@ public final class ClusterRemoval {
         List<Change<?>> guarded = new ArrayList<>(changes);
         guarded.add(new Change<>(Key.spec(cluster), 0, null, 0));
         guarded.add(new Change<>(Key.file(cluster), 0, null, 0));
-        return store.commit(role.fence(), guarded).isPresent();
+        return store.commit(role.leaderGuard(), guarded).isPresent();
     }
 
-    private List<String> blockers(ClusterSnapshot keys, ClusterSpec spec) {
-        List<String> blockers = RemovalBlockers.find(store, keys, spec, clock.instant());
+    private List<String> blockers(ClusterSnapshot snapshot, ClusterSpec spec) {
+        List<String> blockers = RemovalBlockers.find(store, snapshot, spec, clock.instant());
         return blockers.isEmpty()
-                ? release(keys, spec, keys.value(Key.topology(cluster)))
+                ? release(snapshot, spec, snapshot.value(Key.topology(cluster)))
                         .map(NodeRelease::blockers)
                         .orElse(List.of())
                 : blockers;
@@ -234,17 +234,17 @@ public final class ClusterRemoval {
 
     /** Patroni starts its nodes without pgbaton, so they need no marker. */
     private Optional<NodeRelease> release(
-            ClusterSnapshot keys, ClusterSpec spec, @Nullable Topology topology) {
+            ClusterSnapshot snapshot, ClusterSpec spec, @Nullable Topology topology) {
         return switch (spec.engine()) {
             case STREAMING ->
                     Optional.ofNullable(topology)
-                            .map(last -> new NodeRelease(dialer, keys, spec, last));
+                            .map(last -> new NodeRelease(dialer, snapshot, spec, last));
             case PATRONI -> Optional.empty();
         };
     }
 
-    private PendingRemoval pending(ClusterSnapshot keys) {
-        PendingRemoval removal = keys.value(PendingRemoval.key(cluster));
+    private PendingRemoval pending(ClusterSnapshot snapshot) {
+        PendingRemoval removal = snapshot.value(PendingRemoval.key(cluster));
         if (removal == null) {
             throw new RemovalFailed(
                     "etcd has no cluster file for " + cluster + "; see: pgbaton status");

@@ -34,33 +34,33 @@ public record ClusterSuspension(Store store, String cluster) {
      *
      * @return whether the suspension is complete
      */
-    public boolean advance(Requester by, Instant now) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        if (keys.declaredFile().current().isPresent()) {
+    public boolean advance(Requester requester, Instant now) {
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        if (snapshot.declaredFile().current().isPresent()) {
             List<Change<?>> changes =
                     new ArrayList<>(
                             List.of(
-                                    ClusterKeys.deletion(keys, Key.spec(cluster)),
-                                    ClusterKeys.deletion(keys, Key.file(cluster))));
+                                    ClusterKeys.deletion(snapshot, Key.spec(cluster)),
+                                    ClusterKeys.deletion(snapshot, Key.file(cluster))));
             changes.addAll(
                     new AuditLog(store, cluster)
                             .changesToAdd(
                                     OperationRecord.of(
                                             OperationType.CLUSTER_REMOVE,
-                                            by,
+                                            requester,
                                             now,
                                             "the state is kept"),
-                                    by));
+                                    requester));
             store.commit(null, changes);
             return false;
         }
         Key<SuspendedCluster> key = SuspendedCluster.key(cluster);
-        Topology topology = keys.value(Key.topology(cluster));
-        if (topology != null || keys.get(key).isEmpty()) {
+        Topology topology = snapshot.value(Key.topology(cluster));
+        if (topology != null || snapshot.get(key).isEmpty()) {
             List<Change<?>> changes =
                     List.of(
-                            Change.put(key, keys.get(key), new SuspendedCluster(now, topology)),
-                            ClusterKeys.deletion(keys, Key.topology(cluster)),
+                            Change.put(key, snapshot.get(key), new SuspendedCluster(now, topology)),
+                            ClusterKeys.deletion(snapshot, Key.topology(cluster)),
                             absent(Key.decider(cluster)),
                             absent(Key.spec(cluster)),
                             absent(Key.file(cluster)));
@@ -109,9 +109,9 @@ public record ClusterSuspension(Store store, String cluster) {
      * @return whether the cluster is no longer suspended
      */
     public boolean discard() {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
         Key<SuspendedCluster> key = SuspendedCluster.key(cluster);
-        if (keys.get(key).isEmpty()) {
+        if (snapshot.get(key).isEmpty()) {
             return true;
         }
         return delete(
@@ -120,8 +120,8 @@ public record ClusterSuspension(Store store, String cluster) {
                                 .toList())
                 && delete(
                         List.of(
-                                ClusterKeys.deletion(keys, Key.identities(cluster)),
-                                ClusterKeys.deletion(keys, key)));
+                                ClusterKeys.deletion(snapshot, Key.identities(cluster)),
+                                ClusterKeys.deletion(snapshot, key)));
     }
 
     private boolean delete(List<Change<?>> deletions) {

@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  * The decider's key, held by a removal. While the removal holds it, no coordinator can change the
  * cluster (docs/design/failover.md, I1).
  */
-record DeciderRole(LeaderGuard fence, Lease lease) implements StepGuard, AutoCloseable {
+record DeciderRole(LeaderGuard leaderGuard, Lease lease) implements StepGuard, AutoCloseable {
 
     private static final Duration TTL = Duration.ofSeconds(15);
     private static final long POLL_MILLIS = 100;

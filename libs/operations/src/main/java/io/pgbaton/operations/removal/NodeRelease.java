@@ -31,10 +31,14 @@ final class NodeRelease {
     private final Topology topology;
     private final NodeDialer dialer;
 
-    NodeRelease(NodeDialer dialer, ClusterSnapshot keys, ClusterSpec declared, Topology topology) {
+    NodeRelease(
+            NodeDialer dialer, ClusterSnapshot snapshot, ClusterSpec declared, Topology topology) {
         KnownServers servers =
                 KnownServers.of(
-                        declared, keys.value(Key.identities(keys.cluster())), topology, null);
+                        declared,
+                        snapshot.value(Key.identities(snapshot.cluster())),
+                        topology,
+                        null);
         this.spec = servers == null ? declared : servers.effective();
         this.topology = topology;
         this.dialer = new IdentifyingDialer(dialer, () -> servers);

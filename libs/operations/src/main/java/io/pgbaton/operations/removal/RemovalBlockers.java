@@ -15,29 +15,29 @@ import java.util.List;
 /** Finds the conditions in etcd under which a cluster must not be removed. Changes nothing. */
 final class RemovalBlockers {
 
-    private final ClusterSnapshot keys;
+    private final ClusterSnapshot snapshot;
 
     private final List<String> found = new ArrayList<>();
 
-    private RemovalBlockers(ClusterSnapshot keys) {
-        this.keys = keys;
+    private RemovalBlockers(ClusterSnapshot snapshot) {
+        this.snapshot = snapshot;
     }
 
     /** Returns one message for each blocker. */
-    static List<String> find(Store store, ClusterSnapshot keys, ClusterSpec spec, Instant now) {
-        RemovalBlockers blockers = new RemovalBlockers(keys);
+    static List<String> find(Store store, ClusterSnapshot snapshot, ClusterSpec spec, Instant now) {
+        RemovalBlockers blockers = new RemovalBlockers(snapshot);
         if (spec.sites() != null) {
             blockers.found.add(
                     "the cluster has two sites; remove the second site first (docs/operate/sites.md)");
         }
-        blockers.found.addAll(RunningOperations.find(keys, now));
-        Migration migration = keys.value(Migration.key(spec.name()));
+        blockers.found.addAll(RunningOperations.find(snapshot, now));
+        Migration migration = snapshot.value(Migration.key(spec.name()));
         if (migration != null && !migration.finished()) {
             blockers.found.add(
                     "a migration is in progress; see: "
                             + Migration.command(spec.name(), migration.target()));
         }
-        Topology topology = keys.value(Key.topology(spec.name()));
+        Topology topology = snapshot.value(Key.topology(spec.name()));
         if (topology != null) {
             if (topology.pending() != null) {
                 blockers.found.add("the set of synchronous standbys is being changed");
@@ -48,7 +48,7 @@ final class RemovalBlockers {
     }
 
     private void checkPool(Store store, ClusterSpec.Pool pool, Epoch epoch) {
-        String cluster = keys.cluster();
+        String cluster = snapshot.cluster();
         String name = pool.name();
         if (pool.type().queues() && store.get(Key.byHand(cluster, name)).isPresent()) {
             found.add("an operator has paused pool " + name + "; resume it");

@@ -20,7 +20,7 @@ record BackupRuns(RequestClient client) {
      * @throws RequestFailedException if no backups are declared, the backup tool takes only full
      *     backups, or another run is in progress
      */
-    OperationRecord submit(RunKind kind, boolean incremental, Requester by) {
+    OperationRecord submit(RunKind kind, boolean incremental, Requester requester) {
         Backup backup = declared();
         if (kind == RunKind.BACKUP) {
             SiteRequests.requireActiveSite(client.store(), client.cluster(), "a backup");
@@ -32,12 +32,12 @@ record BackupRuns(RequestClient client) {
         return client.submit(
                 client.record(
                         kind == RunKind.BACKUP ? OperationType.BACKUP : OperationType.DRILL,
-                        by,
+                        requester,
                         "incremental",
                         incremental),
-                by,
+                requester,
                 BackupKeys.run(client.cluster(), kind),
-                BackupRun.request(by.id(), by.author(), client.now(), incremental),
+                BackupRun.request(requester.id(), requester.author(), client.now(), incremental),
                 known -> !known.hasEnded(),
                 known ->
                         "it is in progress since %s%s; wait for it to finish: pgbaton backup list"

@@ -25,7 +25,7 @@ record Cancellations(RequestClient client) {
      *
      * @throws RequestFailedException if there is no such operation, or it can no longer be canceled
      */
-    OperationRecord cancel(OperationRequest.Cancel options, Requester by) {
+    OperationRecord cancel(OperationRequest.Cancel options, Requester requester) {
         String target = options.operation();
         if (target == null) {
             throw RequestFailedException.invalid(
@@ -42,7 +42,7 @@ record Cancellations(RequestClient client) {
                         .orElse(null);
         OperationRecord known =
                 named != null
-                        ? client.record(named, by)
+                        ? client.record(named, requester)
                         : client.log()
                                 .find(target)
                                 .orElseThrow(
@@ -73,7 +73,7 @@ record Cancellations(RequestClient client) {
         OperationRecord cancellation =
                 client.record(
                                 OperationType.CANCEL,
-                                by,
+                                requester,
                                 "operation",
                                 known.type(),
                                 "id",
@@ -81,7 +81,7 @@ record Cancellations(RequestClient client) {
                         .asDryRun(known.dryRun());
         return replace(
                 cancellation,
-                by,
+                requester,
                 key,
                 request ->
                         Optional.of(request)
@@ -94,20 +94,20 @@ record Cancellations(RequestClient client) {
                                         found ->
                                                 canceled(
                                                         found,
-                                                        by.author(),
+                                                        requester.author(),
                                                         options.ifNotStarted())),
                 tooLate);
     }
 
     private <T extends OperatorRequest> OperationRecord replace(
             OperationRecord cancellation,
-            Requester by,
+            Requester requester,
             Key<T> key,
             Function<OperatorRequest, Optional<OperatorRequest>> cancel,
             Supplier<RequestFailedException> tooLate) {
         return client.change(
                 cancellation,
-                by,
+                requester,
                 key,
                 found -> found.flatMap(cancel).map(key.type()::cast).orElseThrow(tooLate));
     }

@@ -54,44 +54,45 @@ public final class EtcdOperations implements ClusterOperations {
      * @throws RequestFailedException if the request is not accepted, or differs from the earlier
      *     attempt
      */
-    public OperationRecord submitOnce(OperationRequest request, Requester by) {
-        return earlierAttempt(by)
+    public OperationRecord submitOnce(OperationRequest request, Requester requester) {
+        return earlierAttempt(requester)
                 .orElseGet(
                         () -> {
                             try {
-                                return start(request, by);
+                                return start(request, requester);
                             } catch (RequestFailedException e) {
                                 // The conflicting request may be a concurrent attempt.
-                                return earlierAttempt(by).orElseThrow(() -> e);
+                                return earlierAttempt(requester).orElseThrow(() -> e);
                             }
                         });
     }
 
-    private Optional<OperationRecord> earlierAttempt(Requester by) {
-        return log.fingerprint(by.id())
+    private Optional<OperationRecord> earlierAttempt(Requester requester) {
+        return log.fingerprint(requester.id())
                 .map(
                         fingerprint -> {
-                            if (!fingerprint.equals(by.fingerprint())) {
+                            if (!fingerprint.equals(requester.fingerprint())) {
                                 throw RequestFailedException.invalid(
                                         "this Idempotency-Key was already used for a different request; use a new key for each operation");
                             }
-                            return get(by.id());
+                            return get(requester.id());
                         });
     }
 
-    private OperationRecord start(OperationRequest request, Requester by) {
+    private OperationRecord start(OperationRequest request, Requester requester) {
         RequestClient client = new RequestClient(store, cluster, clock);
         return switch (request) {
-            case OperationRequest.Switchover r -> new SwitchoverRequests(client).submit(r, by);
-            case OperationRequest.Restart r -> new RestartRequests(client).submit(r, by);
-            case OperationRequest.Failover r -> new FailoverRequests(client).submit(r, by);
+            case OperationRequest.Switchover r ->
+                    new SwitchoverRequests(client).submit(r, requester);
+            case OperationRequest.Restart r -> new RestartRequests(client).submit(r, requester);
+            case OperationRequest.Failover r -> new FailoverRequests(client).submit(r, requester);
             case OperationRequest.TakeBackup r ->
-                    new BackupRuns(client).submit(RunKind.BACKUP, r.incremental(), by);
+                    new BackupRuns(client).submit(RunKind.BACKUP, r.incremental(), requester);
             case OperationRequest.Drill _ ->
-                    new BackupRuns(client).submit(RunKind.DRILL, false, by);
-            case OperationRequest.PlaceHold r -> new HoldRequests(client).hold(r, by);
-            case OperationRequest.Release r -> new HoldRequests(client).release(r.ack(), by);
-            case OperationRequest.Cancel r -> new Cancellations(client).cancel(r, by);
+                    new BackupRuns(client).submit(RunKind.DRILL, false, requester);
+            case OperationRequest.PlaceHold r -> new HoldRequests(client).hold(r, requester);
+            case OperationRequest.Release r -> new HoldRequests(client).release(r.ack(), requester);
+            case OperationRequest.Cancel r -> new Cancellations(client).cancel(r, requester);
         };
     }
 

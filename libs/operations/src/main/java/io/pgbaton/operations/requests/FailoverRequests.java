@@ -26,14 +26,14 @@ record FailoverRequests(RequestClient client) {
      * @throws RequestFailedException if Patroni manages the cluster, an option is invalid, the dry
      *     run is outdated, or another request is pending
      */
-    OperationRecord submit(OperationRequest.Failover options, Requester by) {
+    OperationRecord submit(OperationRequest.Failover options, Requester requester) {
         RunByPatroni.refuseIfPatroni(client.store(), client.cluster(), "patronictl failover");
         ForcedFailoverRequest request =
-                options.dryRun() ? dryRun(options, by) : accepted(options, by);
+                options.dryRun() ? dryRun(options, requester) : accepted(options, requester);
         return client.submit(
                 client.record(
                                 OperationType.FAILOVER,
-                                by,
+                                requester,
                                 "to",
                                 request.to(),
                                 "fenced",
@@ -41,7 +41,7 @@ record FailoverRequests(RequestClient client) {
                                 "without",
                                 request.without())
                         .asDryRun(options.dryRun()),
-                by,
+                requester,
                 Key.failover(client.cluster()),
                 request,
                 known -> known.waiting() || isProgressing(known),
@@ -61,23 +61,23 @@ record FailoverRequests(RequestClient client) {
                         .isEmpty();
     }
 
-    private ForcedFailoverRequest dryRun(OperationRequest.Failover options, Requester by) {
+    private ForcedFailoverRequest dryRun(OperationRequest.Failover options, Requester requester) {
         if (options.accept() != null) {
             throw RequestFailedException.invalid("accept cannot be combined with dryRun");
         }
         DeclaredNodes.require(client.store(), client.cluster(), options.to());
         return ForcedFailoverRequest.dryRun(
-                by.id(),
-                by.author(),
-                Objects.requireNonNullElse(by.reason(), "dry run"),
+                requester.id(),
+                requester.author(),
+                Objects.requireNonNullElse(requester.reason(), "dry run"),
                 options.to(),
                 options.fenced(),
                 client.now());
     }
 
-    private ForcedFailoverRequest accepted(OperationRequest.Failover options, Requester by) {
+    private ForcedFailoverRequest accepted(OperationRequest.Failover options, Requester requester) {
         String id = options.accept();
-        String reason = by.reason();
+        String reason = requester.reason();
         if (id == null || reason == null || options.to() != null || options.fenced()) {
             throw RequestFailedException.invalid(
                     "a forced failover needs reason, and the ID of its dry run in accept; give to and fenced only in the dry run");
@@ -111,7 +111,12 @@ record FailoverRequests(RequestClient client) {
                                     REPORT_LIFETIME.toMinutes(), report.from(), client.cluster()));
         }
         return ForcedFailoverRequest.dryRun(
-                        by.id(), by.author(), reason, checked.to(), checked.fenced(), client.now())
-                .confirm(by.id(), report.missing(), client.now());
+                        requester.id(),
+                        requester.author(),
+                        reason,
+                        checked.to(),
+                        checked.fenced(),
+                        client.now())
+                .confirm(requester.id(), report.missing(), client.now());
     }
 }

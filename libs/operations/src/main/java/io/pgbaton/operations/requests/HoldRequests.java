@@ -22,8 +22,8 @@ record HoldRequests(RequestClient client) {
      *
      * @throws RequestFailedException if an option is invalid, or the hold was changed concurrently
      */
-    OperationRecord hold(OperationRequest.PlaceHold options, Requester by) {
-        String reason = by.reason();
+    OperationRecord hold(OperationRequest.PlaceHold options, Requester requester) {
+        String reason = requester.reason();
         if (reason == null) {
             throw RequestFailedException.invalid("a hold needs a reason");
         }
@@ -37,15 +37,15 @@ record HoldRequests(RequestClient client) {
                                         "duration",
                                         length,
                                         Duration.ofMillis(1),
-                                        OperationRequest.PlaceHold.LONGEST));
-        Hold hold = new Hold(Hold.Kind.OPERATOR, by.author(), reason, now, until);
+                                        OperationRequest.PlaceHold.MAX_DURATION));
+        Hold hold = new Hold(Hold.Kind.OPERATOR, requester.author(), reason, now, until);
         Optional<Versioned<Hold>> before = client.store().get(key());
         return commit(
-                client.record(OperationType.HOLD, by, "for", length)
+                client.record(OperationType.HOLD, requester, "for", length)
                         .withDetails(
                                 OperationDetails.ofHold(
                                         hold, before.map(Versioned::value).orElse(null))),
-                by,
+                requester,
                 List.of(Change.put(key(), before, hold)));
     }
 
@@ -57,13 +57,13 @@ record HoldRequests(RequestClient client) {
      * @throws RequestFailedException if {@code ack} is set and the hold is an operator's, or if the
      *     hold was changed concurrently
      */
-    OperationRecord release(boolean ack, Requester by) {
-        OperationRecord release = client.record(OperationType.RELEASE, by, "ack", ack);
+    OperationRecord release(boolean ack, Requester requester) {
+        OperationRecord release = client.record(OperationType.RELEASE, requester, "ack", ack);
         Versioned<Hold> held = client.store().get(key()).orElse(null);
         if (held == null) {
             return commit(
                     release.withResult(OperationResult.UNCHANGED, "the cluster was not on hold"),
-                    by,
+                    requester,
                     List.of());
         }
         Hold hold = held.value();
@@ -75,13 +75,13 @@ record HoldRequests(RequestClient client) {
         return commit(
                 release.withResult(OperationResult.SUCCEEDED, "the cluster was " + hold.describe())
                         .withDetails(OperationDetails.ofHold(null, hold)),
-                by,
+                requester,
                 List.of(Change.delete(key(), held)));
     }
 
     private OperationRecord commit(
-            OperationRecord operation, Requester by, List<Change<Hold>> changes) {
-        if (!client.log().commit(operation, by, changes)) {
+            OperationRecord operation, Requester requester, List<Change<Hold>> changes) {
+        if (!client.log().commit(operation, requester, changes)) {
             throw new RequestFailedException(
                     "the hold on "
                             + client.cluster()

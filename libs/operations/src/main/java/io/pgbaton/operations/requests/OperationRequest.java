@@ -52,9 +52,9 @@ public sealed interface OperationRequest {
             implements OperationRequest {
 
         /** The default and the minimum of {@code drainTimeout}. */
-        public static final Duration SHORTEST_DRAIN = Duration.ofSeconds(2);
+        public static final Duration MIN_DRAIN = Duration.ofSeconds(2);
 
-        public static final Duration LONGEST_DRAIN = Duration.ofHours(1);
+        public static final Duration MAX_DRAIN = Duration.ofHours(1);
 
         /**
          * Creates a request for any epoch. A null {@code drain} selects the coordinator's default.
@@ -128,7 +128,7 @@ public sealed interface OperationRequest {
      */
     record PlaceHold(@Nullable String reason, @Nullable String duration)
             implements OperationRequest {
-        public static final Duration LONGEST = Duration.ofDays(365);
+        public static final Duration MAX_DURATION = Duration.ofDays(365);
     }
 
     /**

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record OperationWait(ClusterOperations operations, InstantSource clock, LongConsumer sleep) {
 
-    private static final Duration USUAL_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
     /** The time for a switchover's checkpoints and promotion, which may each take a minute. */
-    private static final Duration SWITCHOVER_TIMEOUT = USUAL_TIMEOUT.plusMinutes(2);
+    private static final Duration SWITCHOVER_TIMEOUT = DEFAULT_TIMEOUT.plusMinutes(2);
 
     private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(30);
 
@@ -108,10 +108,10 @@ public record OperationWait(ClusterOperations operations, InstantSource clock, L
                 yield SWITCHOVER_TIMEOUT.plus(drain.timeout()).plus(drain.pause());
             }
             case SiteActivationRequest _ ->
-                    USUAL_TIMEOUT.plus(SiteActivationRequest.LONGEST_PREPARATION);
+                    DEFAULT_TIMEOUT.plus(SiteActivationRequest.MAX_PREPARATION);
             case RestartRequest _ -> RESTART_TIMEOUT;
             case BackupRun _, Restoration _ -> ChronoUnit.FOREVER.getDuration();
-            default -> USUAL_TIMEOUT;
+            default -> DEFAULT_TIMEOUT;
         };
     }
 

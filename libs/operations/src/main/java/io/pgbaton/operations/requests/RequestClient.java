@@ -44,7 +44,7 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
      * @param options pairs of a name and a value for its summary; a null, false or empty value is
      *     omitted
      */
-    OperationRecord record(OperationType type, Requester by, @Nullable Object... options) {
+    OperationRecord record(OperationType type, Requester requester, @Nullable Object... options) {
         List<String> words = new ArrayList<>();
         for (int i = 0; i < options.length; i += 2) {
             Object value =
@@ -58,7 +58,7 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
                 words.add(options[i] + (value.equals(true) ? "" : "=" + value));
             }
         }
-        return OperationRecord.of(type, by, now(), String.join(" ", words));
+        return OperationRecord.of(type, requester, now(), String.join(" ", words));
     }
 
     /**
@@ -70,7 +70,7 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
      */
     <T extends OperatorRequest> OperationRecord submit(
             OperationRecord operation,
-            Requester by,
+            Requester requester,
             Key<T> key,
             T request,
             Predicate<T> blocks,
@@ -83,7 +83,7 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
                     "a %s of %s was already requested by %s; %s"
                             .formatted(noun, cluster, known.author(), advice.apply(known)));
         }
-        return log().submit(operation, by, key, before, request)
+        return log().submit(operation, requester, key, before, request)
                 .orElseThrow(
                         () ->
                                 new RequestFailedException(
@@ -103,17 +103,21 @@ record RequestClient(Store store, String cluster, InstantSource clock) {
      *     request
      */
     <T extends OperatorRequest> OperationRecord change(
-            OperationRecord operation, Requester by, Key<T> key, Function<Optional<T>, T> next) {
+            OperationRecord operation,
+            Requester requester,
+            Key<T> key,
+            Function<Optional<T>, T> next) {
         // Retry on a conflict: the service keeps writing its progress to the same key.
-        while (log().find(by.id()).isEmpty()) {
+        while (log().find(requester.id()).isEmpty()) {
             Optional<Versioned<T>> found = store.get(key);
             T changed = next.apply(found.map(Versioned::value));
             OperationRecord finished = operation.withDetails(OperationDetails.of(changed));
-            if (log().commit(finished, by, List.of(Change.put(key, found, changed)))) {
+            if (log().commit(finished, requester, List.of(Change.put(key, found, changed)))) {
                 return finished;
             }
         }
-        throw new RequestFailedException("the operation " + by.id() + " was submitted twice");
+        throw new RequestFailedException(
+                "the operation " + requester.id() + " was submitted twice");
     }
 
     /**

@@ -18,7 +18,7 @@ record RestartRequests(RequestClient client) {
      * @throws RequestFailedException if Patroni manages the cluster, the cluster file has no such
      *     node, or another restart is in progress
      */
-    OperationRecord submit(OperationRequest.Restart options, Requester by) {
+    OperationRecord submit(OperationRequest.Restart options, Requester requester) {
         RunByPatroni.refuseIfPatroni(client.store(), client.cluster(), WITH_PATRONI);
         SiteRequests.requireActiveSite(client.store(), client.cluster(), "a rolling restart");
         DeclaredNodes.require(client.store(), client.cluster(), options.node());
@@ -26,17 +26,17 @@ record RestartRequests(RequestClient client) {
         return client.submit(
                 client.record(
                                 OperationType.RESTART,
-                                by,
+                                requester,
                                 "node",
                                 options.node(),
                                 "force",
                                 options.force())
                         .asDryRun(options.dryRun()),
-                by,
+                requester,
                 Key.restart(client.cluster()),
                 RestartRequest.request(
-                                by.id(),
-                                by.author(),
+                                requester.id(),
+                                requester.author(),
                                 options.node(),
                                 options.dryRun(),
                                 client.now())

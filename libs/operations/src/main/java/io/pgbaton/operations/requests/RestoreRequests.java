@@ -35,10 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class RestoreRequests {
 
     /** The method to use instead if Patroni manages the cluster. */
-    private static final String INSTEAD =
+    private static final String ALTERNATIVE =
             "Patroni's bootstrap.method, with pgbaton restore --to as its command (docs/operate/backups.md)";
 
-    private final RequestClient orders;
+    private final RequestClient requests;
 
     /**
      * Creates a client for one cluster.
@@ -46,7 +46,7 @@ public final class RestoreRequests {
      * @param clock the source of the requests' timestamps
      */
     public RestoreRequests(Store store, String cluster, InstantSource clock) {
-        this.orders = new RequestClient(store, cluster, clock);
+        this.requests = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class RestoreRequests {
      * @param discard whether the old data may be deleted if there is no disk space for both copies
      */
     public record RestoreParameters(
-            Requester by,
+            Requester requester,
             RecoveryTarget target,
             @Nullable String source,
             Set<String> gone,
@@ -73,39 +73,41 @@ public final class RestoreRequests {
      *
      * @throws RequestFailedException if the restore is not possible
      */
-    public Restoration plan(ClusterSpec spec, RestoreParameters wish) {
-        RunByPatroni.refuseIfPatroni(spec, INSTEAD);
+    public Restoration plan(ClusterSpec spec, RestoreParameters parameters) {
+        RunByPatroni.refuseIfPatroni(spec, ALTERNATIVE);
         SiteRequests.refuseIfTwoSites(spec, "an in-place restore");
-        ClusterSnapshot keys = ClusterSnapshot.read(orders.store(), orders.cluster());
+        ClusterSnapshot snapshot = ClusterSnapshot.read(requests.store(), requests.cluster());
         refuseIfResource(spec);
         Topology topology =
-                keys.get(Key.topology(keys.cluster())).map(Versioned::value).orElse(null);
+                snapshot.get(Key.topology(snapshot.cluster())).map(Versioned::value).orElse(null);
         List<String> there =
                 spec.nodes().stream()
                         .map(ClusterSpec.Node::name)
-                        .filter(node -> !wish.gone().contains(node))
+                        .filter(node -> !parameters.gone().contains(node))
                         .toList();
-        requireNodesAccountedFor(spec, topology, wish.gone());
-        String source = source(spec, topology, there, wish.source());
+        requireNodesAccountedFor(spec, topology, parameters.gone());
+        String source = source(spec, topology, there, parameters.source());
         Restoration last =
-                keys.get(Key.restoration(keys.cluster())).map(Versioned::value).orElse(null);
-        requireRolledBack(last, keys, wish.gone());
+                snapshot.get(Key.restoration(snapshot.cluster()))
+                        .map(Versioned::value)
+                        .orElse(null);
+        requireRolledBack(last, snapshot, parameters.gone());
         int sealed = topology == null ? 0 : topology.timeline();
         return new Restoration(
-                wish.by().id(),
-                wish.by().author(),
-                orders.now(),
-                Restoration.untilFor(wish.target()),
+                parameters.requester().id(),
+                parameters.requester().author(),
+                requests.now(),
+                Restoration.untilFor(parameters.target()),
                 sealed,
                 sealed,
                 source,
-                Restoration.promiseAbove(newest(keys)),
-                wish.gone(),
-                wish.discard(),
+                Restoration.promiseAbove(newest(snapshot)),
+                parameters.gone(),
+                parameters.discard(),
                 State.RUNNING,
                 null,
                 last == null ? List.of() : last.detours(),
-                wish.target(),
+                parameters.target(),
                 null,
                 null);
     }
@@ -115,7 +117,7 @@ public final class RestoreRequests {
      * restart them.
      */
     private void refuseIfResource(ClusterSpec spec) {
-        if (!PodReport.readAll(orders.store(), orders.cluster()).isEmpty()) {
+        if (!PodReport.readAll(requests.store(), requests.cluster()).isEmpty()) {
             throw RequestFailedException.invalid(
                     spec.name()
                             + " is a BatonCluster, which cannot be restored in place; create a BatonCluster with spec.restore (docs/operate/kubernetes-backups.md)");
@@ -127,12 +129,14 @@ public final class RestoreRequests {
      * data would be kept as the old data, and the original data would be lost.
      */
     private static void requireRolledBack(
-            @Nullable Restoration last, ClusterSnapshot keys, Set<String> gone) {
+            @Nullable Restoration last, ClusterSnapshot snapshot, Set<String> gone) {
         if (last == null || last.state() != State.CANCELLED || last.discard()) {
             return;
         }
         String nodes =
-                keys.values(Key.restoredPrefix(keys.cluster()), RestoreProgress.class).stream()
+                snapshot
+                        .values(Key.restoredPrefix(snapshot.cluster()), RestoreProgress.class)
+                        .stream()
                         .filter(its -> its.order().equals(last.id()))
                         .filter(its -> its.step() == RestoreProgress.Step.READY)
                         .map(RestoreProgress::node)
@@ -199,21 +203,21 @@ public final class RestoreRequests {
                                         "no promotable node is left to become the primary"));
     }
 
-    private Epoch newest(ClusterSnapshot keys) {
-        String cluster = keys.cluster();
+    private Epoch newest(ClusterSnapshot snapshot) {
+        String cluster = snapshot.cluster();
         Stream<Epoch> pools =
-                orders.store().list(Key.poolsPrefix(cluster)).entries().stream()
+                requests.store().list(Key.poolsPrefix(cluster)).entries().stream()
                         .map(
                                 entry ->
-                                        orders.store()
+                                        requests.store()
                                                 .read(entry, AppliedPool.class)
                                                 .value()
                                                 .epoch());
         Stream<Epoch> begun =
-                keys.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
+                snapshot.values(Key.epochsPrefix(cluster), EpochRecord.class).stream()
                         .map(EpochRecord::epoch);
         Stream<Epoch> restored =
-                keys.get(Key.restoration(cluster)).stream()
+                snapshot.get(Key.restoration(cluster)).stream()
                         .map(order -> order.value().promise().epoch());
         return Stream.of(pools, begun, restored)
                 .flatMap(epochs -> epochs)
@@ -225,19 +229,22 @@ public final class RestoreRequests {
      * Stores the restore request, and waits without a time limit for its final state. The restore
      * continues if the caller stops waiting.
      *
-     * @param by the requester for which the restore was planned
+     * @param requester the requester for which the restore was planned
      * @param progress called with what the restore is waiting for, at each poll
      * @param sleep waits for the given number of milliseconds
      * @throws RequestFailedException if another restore is in progress
      */
     public Restoration run(
-            Restoration planned, Requester by, Consumer<String> progress, LongConsumer sleep) {
+            Restoration planned,
+            Requester requester,
+            Consumer<String> progress,
+            LongConsumer sleep) {
         RecoveryTarget target = planned.recoveryTarget();
         OperationRecord submitted =
-                orders.submit(
-                        orders.record(
+                requests.submit(
+                        requests.record(
                                 OperationType.RESTORE,
-                                by,
+                                requester,
                                 "time",
                                 target.time(),
                                 "lsn",
@@ -254,15 +261,15 @@ public final class RestoreRequests {
                                 planned.gone(),
                                 "discard",
                                 planned.discard()),
-                        by,
-                        Key.restoration(orders.cluster()),
+                        requester,
+                        Key.restoration(requests.cluster()),
                         planned,
                         known -> !known.hasEnded(),
                         _ ->
                                 "check it with pgbaton status, or cancel it with pgbaton restore --cancel");
         return new OperationWait(
-                        new EtcdOperations(orders.store(), orders.cluster(), orders.clock()),
-                        orders.clock(),
+                        new EtcdOperations(requests.store(), requests.cluster(), requests.clock()),
+                        requests.clock(),
                         sleep)
                 .await(
                         submitted,
@@ -275,11 +282,15 @@ public final class RestoreRequests {
      *
      * @throws RequestFailedException if no restore is running
      */
-    public Restoration cancel(Requester by) {
+    public Restoration cancel(Requester requester) {
         return change(
-                orders.record(OperationType.CANCEL, by, "operation", OperationType.RESTORE.label()),
-                by,
-                order -> order.cancelled("canceled by " + by.author()));
+                requests.record(
+                        OperationType.CANCEL,
+                        requester,
+                        "operation",
+                        OperationType.RESTORE.label()),
+                requester,
+                restoration -> restoration.cancelled("canceled by " + requester.author()));
     }
 
     /**
@@ -289,19 +300,20 @@ public final class RestoreRequests {
      * @param discard whether the old data may be deleted if there is no disk space for both copies
      * @throws RequestFailedException if no restore is running
      */
-    public Restoration allow(Requester by, Set<String> gone, boolean discard) {
+    public Restoration allow(Requester requester, Set<String> gone, boolean discard) {
         return change(
-                orders.record(OperationType.RESTORE_CONFIRM, by, "gone", gone, "discard", discard),
-                by,
-                order -> order.withConfirmations(gone, discard));
+                requests.record(
+                        OperationType.RESTORE_CONFIRM, requester, "gone", gone, "discard", discard),
+                requester,
+                restoration -> restoration.withConfirmations(gone, discard));
     }
 
     private Restoration change(
-            OperationRecord operation, Requester by, UnaryOperator<Restoration> change) {
-        return orders.change(
+            OperationRecord operation, Requester requester, UnaryOperator<Restoration> change) {
+        return requests.change(
                         operation,
-                        by,
-                        Key.restoration(orders.cluster()),
+                        requester,
+                        Key.restoration(requests.cluster()),
                         found ->
                                 found.filter(known -> !known.hasEnded())
                                         .map(change)
@@ -309,7 +321,7 @@ public final class RestoreRequests {
                                                 () ->
                                                         new RequestFailedException(
                                                                 "no restore of "
-                                                                        + orders.cluster()
+                                                                        + requests.cluster()
                                                                         + " is pending")))
                 .request(Restoration.class);
     }

@@ -14,31 +14,31 @@ import java.util.List;
  */
 public final class RunningOperations {
 
-    private final ClusterSnapshot keys;
+    private final ClusterSnapshot snapshot;
     private final Instant now;
     private final List<String> found = new ArrayList<>();
 
-    private RunningOperations(ClusterSnapshot keys, Instant now) {
-        this.keys = keys;
+    private RunningOperations(ClusterSnapshot snapshot, Instant now) {
+        this.snapshot = snapshot;
         this.now = now;
     }
 
     /** Returns one message for each such operation. */
-    public static List<String> find(ClusterSnapshot keys, Instant now) {
-        RunningOperations operations = new RunningOperations(keys, now);
-        operations.checkOperations(keys.cluster());
+    public static List<String> find(ClusterSnapshot snapshot, Instant now) {
+        RunningOperations operations = new RunningOperations(snapshot, now);
+        operations.checkOperations(snapshot.cluster());
         return operations.found;
     }
 
     private void checkOperations(String cluster) {
-        Journal journal = keys.value(Key.recovery(cluster));
+        Journal journal = snapshot.value(Key.recovery(cluster));
         if (journal != null && !journal.phase().terminal()) {
             found.add("a failover or switchover is in progress");
         }
-        if (keys.value(Key.suspicion(cluster)) != null) {
+        if (snapshot.value(Key.suspicion(cluster)) != null) {
             found.add("the primary is suspected to have failed, so the pools may be paused");
         }
-        if (keys.value(Key.putBack(cluster)) != null) {
+        if (snapshot.value(Key.putBack(cluster)) != null) {
             found.add("etcd's data may be outdated; recover it first (docs/operate/etcd.md)");
         }
         checkRequest(Key.switchover(cluster), "a switchover");
@@ -50,7 +50,7 @@ public final class RunningOperations {
     }
 
     private void checkRequest(Key<? extends OperatorRequest> key, String operation) {
-        OperatorRequest request = keys.value(key);
+        OperatorRequest request = snapshot.value(key);
         if (request != null
                 && !request.hasEnded()
                 && (request.wasStarted() || !request.expired(now))) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Submits an operator's requests to the local decider of a cluster with two sites. */
 public final class SiteRequests {
-    private final RequestClient orders;
+    private final RequestClient requests;
 
     /**
      * Creates a client for one cluster.
@@ -33,7 +33,7 @@ public final class SiteRequests {
      * @param clock the source of the requests' timestamps
      */
     public SiteRequests(Store store, String cluster, InstantSource clock) {
-        this.orders = new RequestClient(store, cluster, clock);
+        this.requests = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -42,14 +42,14 @@ public final class SiteRequests {
      * @throws RequestFailedException if the cluster has only one site
      */
     public Sites sites() {
-        return DeclaredFile.of(orders.store(), orders.cluster())
+        return DeclaredFile.of(requests.store(), requests.cluster())
                 .read()
                 .map(ClusterSpec::sites)
                 .orElseThrow(
                         () ->
                                 new RequestFailedException(
                                         "the cluster file of %s has no spec.sites; see docs/operate/sites.md for how to add a second site"
-                                                .formatted(orders.cluster())));
+                                                .formatted(requests.cluster())));
     }
 
     /**
@@ -62,30 +62,30 @@ public final class SiteRequests {
      *     replaces it
      */
     public SiteActivationRequest requestActivation(
-            Requester by,
+            Requester requester,
             boolean dryRun,
             SiteActivationRequest.@Nullable Force force,
             BiConsumer<SiteActivationRequest, Optional<Journal>> progress,
             LongConsumer sleep) {
         OperationRecord submitted =
-                orders.submit(
-                        orders.record(
+                requests.submit(
+                        requests.record(
                                         OperationType.SITE_TAKE,
-                                        by,
+                                        requester,
                                         "force",
                                         force != null,
                                         "fenced",
                                         force != null && force.fenced())
                                 .asDryRun(dryRun),
-                        by,
-                        Key.siteTake(orders.cluster()),
+                        requester,
+                        Key.siteTake(requests.cluster()),
                         SiteActivationRequest.request(
-                                by.id(), by.author(), orders.now(), dryRun, force),
-                        known -> known.waiting() && !known.expired(orders.now()),
+                                requester.id(), requester.author(), requests.now(), dryRun, force),
+                        known -> known.waiting() && !known.expired(requests.now()),
                         _ -> "check it with pgbaton status, and try again in a minute");
         return new OperationWait(
-                        new EtcdOperations(orders.store(), orders.cluster(), orders.clock()),
-                        orders.clock(),
+                        new EtcdOperations(requests.store(), requests.cluster(), requests.clock()),
+                        requests.clock(),
                         sleep)
                 .await(
                         submitted,
@@ -102,26 +102,26 @@ public final class SiteRequests {
      *
      * @return the affected rejoin records, as they were before the change
      */
-    public List<Rejoin> acknowledge(Requester by) {
-        Store store = orders.store();
+    public List<Rejoin> acknowledge(Requester requester) {
+        Store store = requests.store();
         List<Rejoin> seen = new ArrayList<>();
         List<Change<Rejoin>> changes = new ArrayList<>();
-        for (Store.RawEntry entry : store.list(Key.rejoinsPrefix(orders.cluster())).entries()) {
+        for (Store.RawEntry entry : store.list(Key.rejoinsPrefix(requests.cluster())).entries()) {
             Versioned<Rejoin> found = store.read(entry, Rejoin.class);
             Rejoin rejoin = found.value();
             if (rejoin.kept() != null) {
                 changes.add(
                         Change.replace(
-                                Key.rejoin(orders.cluster(), rejoin.epoch(), rejoin.node()),
+                                Key.rejoin(requests.cluster(), rejoin.epoch(), rejoin.node()),
                                 found,
                                 rejoin.acknowledged()));
                 seen.add(rejoin);
             }
         }
         OperationRecord operation =
-                orders.record(
+                requests.record(
                                 OperationType.SITE_ACK,
-                                by,
+                                requester,
                                 "nodes",
                                 seen.stream().map(Rejoin::node).toList())
                         .withResult(
@@ -129,7 +129,7 @@ public final class SiteRequests {
                                         ? OperationResult.UNCHANGED
                                         : OperationResult.SUCCEEDED,
                                 null);
-        if (!orders.log().commit(operation, by, changes)) {
+        if (!requests.log().commit(operation, requester, changes)) {
             throw new RequestFailedException("a rejoin record was changed concurrently; try again");
         }
         return seen;
@@ -155,12 +155,12 @@ public final class SiteRequests {
      * @throws RequestFailedException if this is the standby site
      */
     static void requireActiveSite(Store store, String cluster, String what) {
-        ClusterSnapshot keys = ClusterSnapshot.read(store, cluster);
-        ClusterSpec spec = keys.declaredFile().readIfParsable().orElse(null);
+        ClusterSnapshot snapshot = ClusterSnapshot.read(store, cluster);
+        ClusterSpec spec = snapshot.declaredFile().readIfParsable().orElse(null);
         Sites sites = spec == null ? null : spec.sites();
         if (spec != null
                 && sites != null
-                && keys.get(Key.topology(cluster))
+                && snapshot.get(Key.topology(cluster))
                         .filter(topology -> spec.isRemote(topology.value().primary()))
                         .isPresent()) {
             throw new RequestFailedException(

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Requests planned switchovers from a cluster's decider. */
 record SwitchoverRequests(RequestClient client) {
 
-    private static final Duration FARTHEST = ChronoUnit.DECADES.getDuration();
+    private static final Duration MAX_SCHEDULE_AHEAD = ChronoUnit.DECADES.getDuration();
 
     /**
      * Requests a switchover without waiting for it.
@@ -23,7 +23,7 @@ record SwitchoverRequests(RequestClient client) {
      * @throws RequestFailedException if an option is invalid, or another switchover is pending or
      *     running
      */
-    OperationRecord submit(Switchover options, Requester by) {
+    OperationRecord submit(Switchover options, Requester requester) {
         DeclaredNodes.require(client.store(), client.cluster(), options.to());
         client.requireEpoch(options.epoch());
         Instant at = options.at();
@@ -32,14 +32,14 @@ record SwitchoverRequests(RequestClient client) {
             throw RequestFailedException.invalid(
                     "at must be in the future, and cannot be combined with dryRun; omit it to start immediately");
         }
-        if (at != null && at.isAfter(client.now().plus(FARTHEST))) {
+        if (at != null && at.isAfter(client.now().plus(MAX_SCHEDULE_AHEAD))) {
             throw RequestFailedException.invalid(
                     "a switchover can be scheduled at most 10 years ahead");
         }
         SwitchoverRequest request =
                 SwitchoverRequest.request(
-                                by.id(),
-                                by.author(),
+                                requester.id(),
+                                requester.author(),
                                 options.to(),
                                 at,
                                 options.dryRun(),
@@ -49,7 +49,7 @@ record SwitchoverRequests(RequestClient client) {
         return client.submit(
                 client.record(
                                 OperationType.SWITCHOVER,
-                                by,
+                                requester,
                                 "to",
                                 options.to(),
                                 "at",
@@ -61,7 +61,7 @@ record SwitchoverRequests(RequestClient client) {
                                 "force",
                                 options.force())
                         .asDryRun(options.dryRun()),
-                by,
+                requester,
                 Key.switchover(client.cluster()),
                 request,
                 known -> !known.hasEnded(),
@@ -75,12 +75,9 @@ record SwitchoverRequests(RequestClient client) {
         }
         Duration timeout =
                 text == null
-                        ? Switchover.SHORTEST_DRAIN
+                        ? Switchover.MIN_DRAIN
                         : RequestClient.duration(
-                                "drainTimeout",
-                                text,
-                                Switchover.SHORTEST_DRAIN,
-                                Switchover.LONGEST_DRAIN);
+                                "drainTimeout", text, Switchover.MIN_DRAIN, Switchover.MAX_DRAIN);
         return new SwitchoverRequest.Drain(timeout.toMillis(), options.terminate());
     }
 }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UpgradeRequests {
 
-    private static final long LOOK_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
-    private final RequestClient orders;
+    private final RequestClient requests;
 
     /**
      * Creates a client for one cluster.
@@ -40,7 +40,7 @@ public final class UpgradeRequests {
      * @param clock the source of the requests' timestamps
      */
     public UpgradeRequests(Store store, String cluster, InstantSource clock) {
-        this.orders = new RequestClient(store, cluster, clock);
+        this.requests = new RequestClient(store, cluster, clock);
     }
 
     /**
@@ -54,7 +54,7 @@ public final class UpgradeRequests {
      *     is unsuitable
      */
     public MajorUpgrade start(
-            Requester by,
+            Requester requester,
             ClusterSpec spec,
             String primary,
             String other,
@@ -65,18 +65,18 @@ public final class UpgradeRequests {
         requireSeparateBackupPath(spec.backup(), next.backup());
         MajorUpgrade request =
                 MajorUpgrade.request(
-                        by.id(),
-                        by.author(),
-                        orders.now(),
+                        requester.id(),
+                        requester.author(),
+                        requests.now(),
                         from,
                         to,
                         other,
                         chooseNewPrimary(spec, primary, next),
                         primary);
-        orders.submit(
-                orders.record(OperationType.UPGRADE_START, by, "from", from, "to", to),
-                by,
-                Key.majorUpgrade(orders.cluster()),
+        requests.submit(
+                requests.record(OperationType.UPGRADE_START, requester, "from", from, "to", to),
+                requester,
+                Key.majorUpgrade(requests.cluster()),
                 request,
                 known -> !known.hasEnded(),
                 _ ->
@@ -158,7 +158,7 @@ public final class UpgradeRequests {
 
     /** Returns the latest upgrade, or empty if there has been none. */
     public Optional<MajorUpgrade> newest() {
-        return orders.store().get(Key.majorUpgrade(orders.cluster())).map(Versioned::value);
+        return requests.store().get(Key.majorUpgrade(requests.cluster())).map(Versioned::value);
     }
 
     /**
@@ -168,30 +168,30 @@ public final class UpgradeRequests {
      * @param agreed the names of the differences between the sides that the operator accepts
      * @throws RequestFailedException if the upgrade is not in a state that allows the switch
      */
-    public MajorUpgrade switchSides(Requester by, boolean back, List<String> agreed) {
+    public MajorUpgrade switchSides(Requester requester, boolean back, List<String> agreed) {
         return change(
-                orders.record(
+                requests.record(
                         back ? OperationType.UPGRADE_SWITCHBACK : OperationType.UPGRADE_SWITCHOVER,
-                        by,
+                        requester,
                         "agree",
                         agreed),
-                by,
-                order -> {
-                    if (order.moved() != back) {
+                requester,
+                upgrade -> {
+                    if (upgrade.moved() != back) {
                         throw new RequestFailedException(
                                 "%s is already running on PostgreSQL %d"
                                         .formatted(
-                                                orders.cluster(),
-                                                back ? order.from() : order.to()));
+                                                requests.cluster(),
+                                                back ? upgrade.from() : upgrade.to()));
                     }
-                    if (back && !MajorUpgrade.allowsSwitchback(order.from())) {
-                        throw oneWay(order);
+                    if (back && !MajorUpgrade.allowsSwitchback(upgrade.from())) {
+                        throw oneWay(upgrade);
                     }
-                    if (order.state() != State.FOLLOWING) {
+                    if (upgrade.state() != State.FOLLOWING) {
                         throw new RequestFailedException(
                                 "the inactive side cannot take over yet; see: pgbaton major-upgrade status");
                     }
-                    return order.withSwitchRequested(by.author(), agreed);
+                    return upgrade.withSwitchRequested(requester.author(), agreed);
                 });
     }
 
@@ -201,64 +201,67 @@ public final class UpgradeRequests {
      * @param moved true if the new side must be active (finish), false if the old side must be
      *     (cancel)
      */
-    public MajorUpgrade removeInactiveSide(Requester by, boolean moved) {
+    public MajorUpgrade removeInactiveSide(Requester requester, boolean moved) {
         return change(
-                orders.record(
-                        moved ? OperationType.UPGRADE_FINISH : OperationType.UPGRADE_CANCEL, by),
-                by,
-                order -> {
-                    if (order.moved() && !moved && !MajorUpgrade.allowsSwitchback(order.from())) {
-                        throw oneWay(order);
+                requests.record(
+                        moved ? OperationType.UPGRADE_FINISH : OperationType.UPGRADE_CANCEL,
+                        requester),
+                requester,
+                upgrade -> {
+                    if (upgrade.moved()
+                            && !moved
+                            && !MajorUpgrade.allowsSwitchback(upgrade.from())) {
+                        throw oneWay(upgrade);
                     }
-                    if (order.moved() != moved) {
+                    if (upgrade.moved() != moved) {
                         throw new RequestFailedException(
                                 moved
                                         ? "PostgreSQL %d is still active; to abandon the upgrade, run: pgbaton major-upgrade cancel"
-                                                .formatted(order.from())
+                                                .formatted(upgrade.from())
                                         : "PostgreSQL %d is already active; complete the upgrade with: pgbaton major-upgrade finish, or roll back first with: pgbaton major-upgrade switchback"
-                                                .formatted(order.to()));
+                                                .formatted(upgrade.to()));
                     }
-                    return order.withState(State.REMOVING, null);
+                    return upgrade.withState(State.REMOVING, null);
                 });
     }
 
     private MajorUpgrade change(
-            OperationRecord step, Requester by, UnaryOperator<MajorUpgrade> change) {
-        Key<MajorUpgrade> key = Key.majorUpgrade(orders.cluster());
+            OperationRecord step, Requester requester, UnaryOperator<MajorUpgrade> change) {
+        Key<MajorUpgrade> key = Key.majorUpgrade(requests.cluster());
         // Retry on a conflict: the decider keeps writing its progress to the same key.
-        while (orders.log().find(by.id()).isEmpty()) {
-            Optional<Versioned<MajorUpgrade>> found = orders.store().get(key);
+        while (requests.log().find(requester.id()).isEmpty()) {
+            Optional<Versioned<MajorUpgrade>> found = requests.store().get(key);
             MajorUpgrade changed =
                     found.map(Versioned::value)
-                            .filter(order -> !order.hasEnded())
+                            .filter(upgrade -> !upgrade.hasEnded())
                             .map(change)
                             .orElseThrow(this::none);
-            if (orders.log().submit(step, by, key, found, changed).isPresent()) {
+            if (requests.log().submit(step, requester, key, found, changed).isPresent()) {
                 return changed;
             }
         }
         return newest().orElseThrow(this::none);
     }
 
-    private static RequestFailedException oneWay(MajorUpgrade order) {
+    private static RequestFailedException oneWay(MajorUpgrade upgrade) {
         return new RequestFailedException(
-                MajorUpgrade.describeRollback(order.from())
+                MajorUpgrade.describeRollback(upgrade.from())
                         + "; complete it with: pgbaton major-upgrade finish");
     }
 
     private RequestFailedException none() {
         return new RequestFailedException(
                 "no major upgrade of "
-                        + orders.cluster()
+                        + requests.cluster()
                         + " is in progress; start one with: pgbaton major-upgrade start --to VERSION");
     }
 
     /** Returns the progress that each node has reported for the upgrade, by node name. */
-    public Map<String, UpgradeProgress> nodes(MajorUpgrade order) {
-        Store store = orders.store();
-        return store.list(Key.upgradedPrefix(orders.cluster())).entries().stream()
+    public Map<String, UpgradeProgress> nodes(MajorUpgrade upgrade) {
+        Store store = requests.store();
+        return store.list(Key.upgradedPrefix(requests.cluster())).entries().stream()
                 .map(entry -> store.read(entry, UpgradeProgress.class).value())
-                .filter(its -> its.order().equals(order.id()))
+                .filter(progress -> progress.order().equals(upgrade.id()))
                 .collect(Collectors.toMap(UpgradeProgress::node, Function.identity()));
     }
 
@@ -275,17 +278,17 @@ public final class UpgradeRequests {
         while (true) {
             Optional<MajorUpgrade> now = poll();
             if (now.isPresent()) {
-                MajorUpgrade order = now.get();
-                if (!order.id().equals(asked.id())) {
+                MajorUpgrade upgrade = now.get();
+                if (!upgrade.id().equals(asked.id())) {
                     throw new RequestFailedException(
                             "the request was replaced by another major upgrade");
                 }
-                if (states.contains(order.state())) {
-                    return order;
+                if (states.contains(upgrade.state())) {
+                    return upgrade;
                 }
-                progress.accept(order);
+                progress.accept(upgrade);
             }
-            sleep.accept(LOOK_MILLIS);
+            sleep.accept(POLL_MILLIS);
         }
     }
 

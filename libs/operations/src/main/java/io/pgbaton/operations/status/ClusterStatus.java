@@ -190,13 +190,13 @@ public record ClusterStatus(
      */
     public record UpgradeLine(int from, int to, int serves, MajorUpgrade.State state, String text) {
 
-        static UpgradeLine of(MajorUpgrade order) {
+        static UpgradeLine of(MajorUpgrade upgrade) {
             return new UpgradeLine(
-                    order.from(),
-                    order.to(),
-                    order.activeVersion(),
-                    order.state(),
-                    order.describe());
+                    upgrade.from(),
+                    upgrade.to(),
+                    upgrade.activeVersion(),
+                    upgrade.state(),
+                    upgrade.describe());
         }
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Headline(Tone tone, String text) {
 
     /** The states of a node that does not respond to the health-monitors. */
-    private static final Set<Kind> GONE = Set.of(Kind.DOWN, Kind.SILENT, Kind.UNKNOWN);
+    private static final Set<Kind> UNRESPONSIVE = Set.of(Kind.DOWN, Kind.SILENT, Kind.UNKNOWN);
 
     private static final Set<Kind> WRITABLE = Set.of(Kind.WRITABLE, Kind.STRAY_WRITABLE);
 
@@ -171,7 +171,7 @@ public record Headline(Tone tone, String text) {
 
     /** Returns whether a node is down, unresponsive or in an unknown state. */
     public static boolean isDownOrUnknown(ClusterStatus.NodeLine node) {
-        return GONE.contains(node.state().kind());
+        return UNRESPONSIVE.contains(node.state().kind());
     }
 
     private static Headline standing(ClusterStatus status, Topology topology) {
@@ -230,10 +230,12 @@ public record Headline(Tone tone, String text) {
                                 + refusal.reason());
     }
 
-    private static String restoring(Restoration order) {
-        String doing = order.answer();
+    private static String restoring(Restoration restoration) {
+        String activity = restoration.answer();
         return "The cluster is being restored to %s, and accepts no writes%s."
-                .formatted(order.recoveryTarget().describe(), doing == null ? "" : ": " + doing);
+                .formatted(
+                        restoration.recoveryTarget().describe(),
+                        activity == null ? "" : ": " + activity);
     }
 
     private static String moving(Journal journal) {

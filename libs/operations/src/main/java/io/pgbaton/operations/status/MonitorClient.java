@@ -32,12 +32,12 @@ public final class MonitorClient implements AutoCloseable {
      * The default timeout. It is generous, because a process that has just started, or a machine
      * that is busy during an outage, responds slowly.
      */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ServiceClient http;
 
     /** The most busy clusters that a poll names, so that its URL stays short. */
-    private static final int MOST_BUSY = 30;
+    private static final int MAX_BUSY = 30;
 
     /**
      * The coordinator that polls. A monitor probes and publishes less for its idle clusters.
@@ -85,7 +85,7 @@ public final class MonitorClient implements AutoCloseable {
      * @param access the credentials and TLS settings for the monitors
      */
     public MonitorClient(HttpAccess access) {
-        this.http = new ServiceClient(access, PATIENCE);
+        this.http = new ServiceClient(access, TIMEOUT);
     }
 
     /**
@@ -97,7 +97,7 @@ public final class MonitorClient implements AutoCloseable {
      */
     public CompletableFuture<Answer> fetch(
             String address, Duration timeout, Poller poller, long since) {
-        List<String> busy = poller.busy().size() > MOST_BUSY ? List.of("*") : poller.busy();
+        List<String> busy = poller.busy().size() > MAX_BUSY ? List.of("*") : poller.busy();
         return get(
                 address,
                 timeout,
@@ -141,7 +141,7 @@ public final class MonitorClient implements AutoCloseable {
     }
 
     private CompletableFuture<MonitorReport> report(String address, String... parameters) {
-        return get(address, PATIENCE, parameters)
+        return get(address, TIMEOUT, parameters)
                 .thenApply(answer -> new MonitorReport(answer.nodes(), answer.pools(), null))
                 .exceptionally(e -> MonitorReport.unanswered(why(e)));
     }
@@ -170,8 +170,8 @@ public final class MonitorClient implements AutoCloseable {
         return switch (cause) {
             case ServiceRefusal refusal -> String.valueOf(refusal.getMessage());
             case UncheckedIOException u -> "returned a response that is not a list of observations";
-            case TimeoutException t -> "did not respond within " + PATIENCE.toSeconds() + " s";
-            case HttpTimeoutException t -> "did not respond within " + PATIENCE.toSeconds() + " s";
+            case TimeoutException t -> "did not respond within " + TIMEOUT.toSeconds() + " s";
+            case HttpTimeoutException t -> "did not respond within " + TIMEOUT.toSeconds() + " s";
             case ConnectException c -> "refuses connections";
             case IOException io when io.getCause() instanceof EOFException ->
                     "closed the connection without a response; if it uses HTTPS, specify https://";

@@ -29,7 +29,7 @@ public final class NodeLines {
 
     private final Map<String, NodeObservations> observations = new LinkedHashMap<>();
     private final @Nullable String primary;
-    private final @Nullable NodeState primarySays;
+    private final @Nullable NodeState primaryState;
     private final boolean ofRecord;
 
     /** The candidate of the open journal, or null if there is none. */
@@ -54,8 +54,8 @@ public final class NodeLines {
                 journal == null || journal.phase().terminal() ? null : journal.candidate();
         List<ClusterStatus.NodeLine> lines =
                 new NodeLines(seen, spec, primary, candidate, now).lines(spec);
-        ReadEndpointPolicy door = new ReadEndpointPolicy(lines, reads, moving);
-        return lines.stream().map(line -> line.withoutReads(door.objection(line))).toList();
+        ReadEndpointPolicy readPolicy = new ReadEndpointPolicy(lines, reads, moving);
+        return lines.stream().map(line -> line.withoutReads(readPolicy.objection(line))).toList();
     }
 
     /**
@@ -89,7 +89,7 @@ public final class NodeLines {
                 (node, all) -> observations.put(node, new NodeObservations(all, vantages, now)));
         this.ofRecord = primary != null;
         this.primary = primary == null ? writable() : primary;
-        this.primarySays =
+        this.primaryState =
                 this.primary == null
                         ? null
                         : Optional.ofNullable(observations.get(this.primary))
@@ -113,32 +113,32 @@ public final class NodeLines {
             NodeObservations observed,
             @Nullable ClusterSpec spec) {
         boolean isPrimary = node.equals(primary);
-        NodeState said = observed.responds() ? observed.lastReportedState().orElse(null) : null;
-        boolean promoted = !isPrimary && isPromoted(node, said);
+        NodeState state = observed.responds() ? observed.lastReportedState().orElse(null) : null;
+        boolean promoted = !isPrimary && isPromoted(node, state);
         return new ClusterStatus.NodeLine(
                 node,
                 declared == null ? "-" : declared.endpoint(),
-                promoted ? NodeRole.NEW_PRIMARY : role(isPrimary, said),
+                promoted ? NodeRole.NEW_PRIMARY : role(isPrimary, state),
                 declared == null ? "-" : declared.region(),
                 promoted
                         ? new NodeCondition(NodeCondition.Kind.WRITES_WAIT, " for a standby")
                         : observed.state(isPrimary),
-                said == null ? null : said.timeline(),
-                said == null || isPrimary ? null : lagBytes(node, said),
-                said == null || isPrimary ? null : lagSeconds(said),
-                said == null ? null : promised(said),
-                said == null ? null : upstream(node, said, spec),
+                state == null ? null : state.timeline(),
+                state == null || isPrimary ? null : lagBytes(node, state),
+                state == null || isPrimary ? null : lagSeconds(state),
+                state == null ? null : promised(state),
+                state == null ? null : upstream(node, state, spec),
                 null,
-                said == null ? null : Lag.backlog(said));
+                state == null ? null : Lag.backlog(state));
     }
 
     /**
      * Returns a standby's upstream node, found by the address that the standby reports or else by
      * the primary's WAL senders.
      */
-    private @Nullable String upstream(String node, NodeState said, @Nullable ClusterSpec spec) {
-        NodeState.Receiver receiver = said.receiver();
-        if (!said.inRecovery() || receiver == null) {
+    private @Nullable String upstream(String node, NodeState state, @Nullable ClusterSpec spec) {
+        NodeState.Receiver receiver = state.receiver();
+        if (!state.inRecovery() || receiver == null) {
             return null;
         }
         Stream<ClusterSpec.Node> declared = spec == null ? Stream.of() : spec.allNodes().stream();
@@ -150,36 +150,36 @@ public final class NodeLines {
     }
 
     /** A candidate that is writable on the old timeline was killed in mid-promotion [T10]. */
-    private boolean isPromoted(String node, @Nullable NodeState said) {
+    private boolean isPromoted(String node, @Nullable NodeState state) {
         return candidate != null
                 && candidate.node().equals(node)
-                && said != null
-                && !said.inRecovery()
-                && said.timeline() > candidate.fork().timeline();
+                && state != null
+                && !state.inRecovery()
+                && state.timeline() > candidate.fork().timeline();
     }
 
     private boolean isFed(String standby) {
-        NodeState from = primarySays;
+        NodeState from = primaryState;
         return from != null
                 && from.senders().stream()
                         .anyMatch(s -> s.name().equals(standby) && s.state().equals("streaming"));
     }
 
-    private NodeRole role(boolean isPrimary, @Nullable NodeState said) {
+    private NodeRole role(boolean isPrimary, @Nullable NodeState state) {
         if (isPrimary) {
-            return said != null && said.inRecovery()
+            return state != null && state.inRecovery()
                     ? NodeRole.PRIMARY_IN_RECOVERY
                     : NodeRole.PRIMARY;
         }
-        if (said == null && !ofRecord) {
+        if (state == null && !ofRecord) {
             return NodeRole.UNKNOWN;
         }
-        return said != null && !said.inRecovery() ? NodeRole.OLD_PRIMARY : NodeRole.STANDBY;
+        return state != null && !state.inRecovery() ? NodeRole.OLD_PRIMARY : NodeRole.STANDBY;
     }
 
-    private @Nullable Long lagBytes(String node, NodeState said) {
-        NodeState from = primarySays;
-        if (from == null || !said.inRecovery()) {
+    private @Nullable Long lagBytes(String node, NodeState state) {
+        NodeState from = primaryState;
+        if (from == null || !state.inRecovery()) {
             return null;
         }
         for (NodeState.Sender sender : from.senders()) {
@@ -188,7 +188,7 @@ public final class NodeLines {
             }
         }
         String end = from.writeLsn();
-        String received = said.receiveLsn() == null ? said.replayLsn() : said.receiveLsn();
+        String received = state.receiveLsn() == null ? state.replayLsn() : state.receiveLsn();
         return end == null || received == null
                 ? null
                 : Math.max(0, Lsn.parse(end).bytes() - Lsn.parse(received).bytes());
@@ -199,22 +199,22 @@ public final class NodeLines {
      * does not grow while the primary accepts no writes. If the primary reports nothing, the
      * heartbeat's age is used as an upper bound.
      */
-    private @Nullable Double lagSeconds(NodeState said) {
-        Double age = said.lagSeconds();
-        NodeState from = primarySays;
+    private @Nullable Double lagSeconds(NodeState state) {
+        Double age = state.lagSeconds();
+        NodeState from = primaryState;
         if (age == null || from == null) {
             return age;
         }
-        return said.heartbeats().entrySet().stream()
+        return state.heartbeats().entrySet().stream()
                 .filter(own -> from.heartbeats().containsKey(own.getKey()))
                 .map(own -> Duration.between(own.getValue(), from.heartbeats().get(own.getKey())))
                 .map(gap -> Math.max(0, gap.toMillis() / 1000.0))
                 .reduce(age, Math::min);
     }
 
-    private static @Nullable Long promised(NodeState said) {
+    private static @Nullable Long promised(NodeState state) {
         try {
-            return Promise.parse(said.promised()).epoch().number();
+            return Promise.parse(state.promised()).epoch().number();
         } catch (IllegalArgumentException e) {
             return null;
         }

@@ -29,7 +29,7 @@ final class NodeObservations {
     private static final Duration STALE = Duration.ofSeconds(10);
 
     /** A start or stop that takes this long is shown with its duration. */
-    private static final Duration SLOW = Duration.ofSeconds(5);
+    private static final Duration SLOW_THRESHOLD = Duration.ofSeconds(5);
 
     private static final List<ProbeOutcome> WORST_FIRST =
             List.of(
@@ -103,7 +103,7 @@ final class NodeObservations {
                 .filter(
                         o ->
                                 o.outcome() == ProbeOutcome.RESTARTING
-                                        && o.outcomeAgeMillis() >= SLOW.toMillis())
+                                        && o.outcomeAgeMillis() >= SLOW_THRESHOLD.toMillis())
                 .max(Comparator.comparingLong(NodeObserved::outcomeAgeMillis))
                 .map(
                         o ->

@@ -79,7 +79,7 @@ final class PoolLines {
                         .orElse("-");
     }
 
-    private static PoolCondition state(List<PoolObserved> fresh, @Nullable AppliedPool brought) {
+    private static PoolCondition state(List<PoolObserved> fresh, @Nullable AppliedPool applied) {
         if (fresh.isEmpty()) {
             return new PoolCondition(Kind.UNKNOWN, "");
         }
@@ -95,11 +95,11 @@ final class PoolLines {
         if (newest.targets().isEmpty()) {
             return new PoolCondition(Kind.NO_SERVER, remarks);
         }
-        Optional<String> astray =
+        Optional<String> diverged =
                 newest.targets().values().stream()
-                        .filter(t -> brought != null && !t.equals(brought.target()))
+                        .filter(t -> applied != null && !t.equals(applied.target()))
                         .findFirst();
-        String leads = astray.map(t -> ", routes to " + t + " instead").orElse("");
+        String leads = diverged.map(t -> ", routes to " + t + " instead").orElse("");
         if (!newest.paused().isEmpty()) {
             return new PoolCondition(
                     Kind.PAUSED, ": " + String.join(", ", newest.paused()) + leads + remarks);

@@ -19,7 +19,7 @@ public record Difference(Kind kind, String name) {
      * The maximum number of names to list for each kind. It is high because each difference must be
      * fixed or accepted by name.
      */
-    private static final int SHOWN = 50;
+    private static final int MAX_SHOWN = 50;
 
     /** The kinds of difference, each with its message. */
     enum Kind {
@@ -82,9 +82,9 @@ public record Difference(Kind kind, String name) {
         if (names.isEmpty()) {
             return "";
         }
-        int more = names.size() - SHOWN;
+        int more = names.size() - MAX_SHOWN;
         return kind.text.formatted(
-                String.join(", ", names.subList(0, Math.min(SHOWN, names.size())))
+                String.join(", ", names.subList(0, Math.min(MAX_SHOWN, names.size())))
                         + (more > 0 ? " and " + more + " more" : ""));
     }
 }

@@ -39,7 +39,7 @@ public record InactiveSideStatus(
     public record Compared(long tables, long equal) {}
 
     /** The largest replication lag, in bytes, that can be caught up while a switchover waits. */
-    private static final long NEAR = 64L << 20;
+    private static final long MAX_CATCH_UP_BYTES = 64L << 20;
 
     private static final String STANDBYS =
             "select application_name from pg_stat_replication where state = 'streaming'";
@@ -61,33 +61,33 @@ public record InactiveSideStatus(
      * @param timeout the timeout for each query
      */
     public static InactiveSideStatus of(
-            NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout) {
+            NodeDialer dialer, ClusterSpec serving, MajorUpgrade upgrade, Duration timeout) {
         SideSlots slots;
         try {
-            slots = SideSlots.of(dialer, serving, order, timeout);
+            slots = SideSlots.of(dialer, serving, upgrade, timeout);
         } catch (NodeException e) {
             return new InactiveSideStatus(
-                    null, List.of(), List.of(unanswered(order.publisher(), e)));
+                    null, List.of(), List.of(unanswered(upgrade.publisher(), e)));
         }
         Long behind = slots.behind();
-        if (order.state() == State.BUILDING) {
+        if (upgrade.state() == State.BUILDING) {
             return new InactiveSideStatus(behind, List.of(), List.of());
         }
-        ClusterSpec other = ClusterSpecReader.readStored(order.file());
+        ClusterSpec other = ClusterSpecReader.readStored(upgrade.file());
         SchemaChanges.Question follower =
                 (database, sql) ->
-                        SideSlots.ask(dialer, other, order.first(), database, sql, timeout);
+                        SideSlots.ask(dialer, other, upgrade.first(), database, sql, timeout);
         List<String> following = new ArrayList<>();
         List<String> against = new ArrayList<>();
         try {
-            against.addAll(replicationProblems(slots, order, follower));
+            against.addAll(replicationProblems(slots, upgrade, follower));
             if (against.isEmpty()) {
-                following.add(order.first());
+                following.add(upgrade.first());
             }
             following.addAll(follower.ask(ControlSession.DATABASE, STANDBYS).firstColumn());
-            missing(other, order.first(), following, against);
+            missing(other, upgrade.first(), following, against);
         } catch (NodeException e) {
-            against.add(unanswered(order.first(), e));
+            against.add(unanswered(upgrade.first(), e));
             return new InactiveSideStatus(behind, following, against);
         }
         Compared compared = null;
@@ -95,17 +95,17 @@ public record InactiveSideStatus(
             SchemaChanges.Question primary =
                     (database, sql) ->
                             SideSlots.ask(
-                                    dialer, serving, order.publisher(), database, sql, timeout);
+                                    dialer, serving, upgrade.publisher(), database, sql, timeout);
             Difference.describeUnaccepted(
                             SchemaChanges.between(slots.databases(), primary, follower),
                             List.of(),
-                            order.switchCommand())
+                            upgrade.switchCommand())
                     .ifPresent(against::add);
             compared = compared(slots.databases(), primary);
         } catch (NodeException e) {
             against.add("the schemas cannot be compared: " + e.getMessage());
         }
-        if (against.isEmpty() && behind != null && behind > NEAR) {
+        if (against.isEmpty() && behind != null && behind > MAX_CATCH_UP_BYTES) {
             against.add("the inactive side has to catch up first");
         }
         return new InactiveSideStatus(behind, following, against, compared);
@@ -126,7 +126,7 @@ public record InactiveSideStatus(
 
     /** Returns why changes are not reaching the inactive side, or an empty list if they are. */
     private static List<String> replicationProblems(
-            SideSlots slots, MajorUpgrade order, SchemaChanges.Question follower)
+            SideSlots slots, MajorUpgrade upgrade, SchemaChanges.Question follower)
             throws NodeException {
         if (slots.lost()) {
             return List.of(
@@ -136,7 +136,7 @@ public record InactiveSideStatus(
         if (slots.behind() == null) {
             return List.of("no replication slot retains changes for the inactive side");
         }
-        String complaints = slots.readApplyErrors(follower, order.first());
+        String complaints = slots.readApplyErrors(follower, upgrade.first());
         if (!complaints.isEmpty()) {
             return List.of(complaints);
         }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  */
 record IsolatedServerConfig(Path data) {
 
-    private static final String OWN =
+    private static final String ISOLATION_SETTINGS =
             """
             listen_addresses = ''
             unix_socket_directories = '%s'
@@ -39,7 +39,7 @@ record IsolatedServerConfig(Path data) {
     void configure(long megabytes, String more) {
         write(
                 data.resolve("postgresql.conf"),
-                OWN.formatted(quoted(data.toString()), megabytes) + more);
+                ISOLATION_SETTINGS.formatted(quoted(data.toString()), megabytes) + more);
         write(data.resolve("postgresql.auto.conf"), "");
         write(data.resolve("pg_hba.conf"), "local all all trust\n");
         write(data.resolve("pg_ident.conf"), "");

@@ -20,7 +20,7 @@ final class PgUpgradeFailure {
 
     private static final Pattern LOG = Pattern.compile("\"?([^\\s\"]+\\.log)\"?");
     private static final Pattern ERROR = Pattern.compile("pg_\\w+: error: ");
-    private static final int MOST = 600;
+    private static final int MAX_LENGTH = 600;
     private static final int LAST = 3;
 
     private PgUpgradeFailure() {}
@@ -49,19 +49,19 @@ final class PgUpgradeFailure {
                 + ended.status()
                 + (words.isEmpty()
                         ? ""
-                        : ": " + words.substring(0, Math.min(words.length(), MOST)));
+                        : ": " + words.substring(0, Math.min(words.length(), MAX_LENGTH)));
     }
 
     /**
      * Returns the contents of pg_upgrade's report files, of which there is one for each failed
      * check.
      */
-    private static String readReportFiles(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    private static String readReportFiles(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return "";
         }
         List<Path> lists;
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             lists = files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
         }
         StringBuilder found = new StringBuilder();

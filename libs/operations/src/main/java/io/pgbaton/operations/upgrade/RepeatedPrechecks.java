@@ -19,7 +19,7 @@ final class RepeatedPrechecks {
      *
      * @param called the format of each finding's name, with {@code %s} for the affected object
      */
-    private record Sought(UpgradePrecheck obstacle, String called) {}
+    private record Sought(UpgradePrecheck precheck, String called) {}
 
     private static final List<Sought> ON_BOTH =
             List.of(
@@ -33,12 +33,12 @@ final class RepeatedPrechecks {
      * The checks for the active side only. A logical slot on the inactive side is already where its
      * consumer will need it.
      */
-    private static final List<Sought> ON_THE_SERVING =
+    private static final List<Sought> ON_ACTIVE_SIDE =
             List.of(
                     new Sought(UpgradePrecheck.LOGICAL_SLOT, "slot %s"),
                     new Sought(UpgradePrecheck.FEW_SLOTS, "%s on the side that serves"));
 
-    private static final List<Sought> ON_THE_FOLLOWER =
+    private static final List<Sought> ON_INACTIVE_SIDE =
             List.of(
                     new Sought(UpgradePrecheck.FEW_SLOTS, "%s on the side that does not serve"),
                     new Sought(UpgradePrecheck.FEW_SENDERS, "%s on the side that does not serve"));
@@ -50,9 +50,9 @@ final class RepeatedPrechecks {
             Collection<String> databases, Question serving, Question follower)
             throws NodeException {
         List<Difference> found = new ArrayList<>(of(ON_BOTH, serving, databases));
-        found.addAll(of(ON_THE_SERVING, serving, databases));
+        found.addAll(of(ON_ACTIVE_SIDE, serving, databases));
         found.addAll(of(ON_BOTH, follower, databases));
-        found.addAll(of(ON_THE_FOLLOWER, follower, databases));
+        found.addAll(of(ON_INACTIVE_SIDE, follower, databases));
         return found;
     }
 
@@ -60,9 +60,9 @@ final class RepeatedPrechecks {
             List<Sought> all, Question side, Collection<String> databases) throws NodeException {
         List<Difference> found = new ArrayList<>();
         for (Sought sought : all) {
-            boolean once = sought.obstacle().hasQueryFor(Scope.CLUSTER);
+            boolean once = sought.precheck().hasQueryFor(Scope.CLUSTER);
             for (String database : once ? List.of(ControlSession.DATABASE) : databases) {
-                side.ask(database, sought.obstacle().query()).firstColumn().stream()
+                side.ask(database, sought.precheck().query()).firstColumn().stream()
                         .map(
                                 name ->
                                         SchemaChanges.qualifyWithDatabase(

@@ -33,7 +33,7 @@ public final class RowComparison {
     private static final int BATCH_MILLIS = 300;
 
     /** The maximum number of pieces created in one call. */
-    private static final int MANY = 500;
+    private static final int MAX_PIECES = 500;
 
     /**
      * How often a piece that keeps changing is compared before it is left for the final comparison.
@@ -55,7 +55,7 @@ public final class RowComparison {
     private static final String ROWS_OF = "rows of ";
     private static final String RESHAPED = "select name, shape from pgbaton_upgrade.reshaped()";
 
-    private static final Duration ARRIVAL = Duration.ofSeconds(10);
+    private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(10);
 
     private final SideDatabases serving;
     private final SideDatabases follower;
@@ -97,7 +97,9 @@ public final class RowComparison {
             String divide =
                     "select pgbaton_upgrade.divide(%d, %d, %s)"
                             .formatted(
-                                    MANY, SIZE, serving.comparison().sortsLike(follower, database));
+                                    MAX_PIECES,
+                                    SIZE,
+                                    serving.comparison().sortsLike(follower, database));
             while (wanted.getAsBoolean()
                     && !Objects.equals(serving.ask(database, divide).single(), "0")) {
                 // Each call divides more tables into pieces.
@@ -279,7 +281,7 @@ public final class RowComparison {
         // mistaken for this one.
         long mark = UUID.randomUUID().getMostSignificantBits();
         serving.marks().write(mark);
-        if (!follower.marks().await(mark, ARRIVAL)) {
+        if (!follower.marks().await(mark, ARRIVAL_TIMEOUT)) {
             return false;
         }
         List<Piece> theirs = sums(follower, database, ours);

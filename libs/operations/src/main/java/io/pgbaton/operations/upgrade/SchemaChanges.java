@@ -34,7 +34,7 @@ record SchemaChanges(
      * The query for an upgrade that an earlier release of pgbaton started. That release's functions
      * detect less, and are left in place.
      */
-    private static final String EARLIER =
+    private static final String LEGACY_QUERY =
             "select name, sum from pgbaton_upgrade.changes() where name <> 'event trigger pgbaton_upgrade'";
 
     SchemaChanges {
@@ -147,7 +147,7 @@ record SchemaChanges(
         List<String> leftOut = new ArrayList<>();
         List<String> written = new ArrayList<>();
         for (String database : databases) {
-            byName(side.ask(database, changes.orElse(EARLIER)))
+            byName(side.ask(database, changes.orElse(LEGACY_QUERY)))
                     .forEach((name, sum) -> sums.put(qualifyWithDatabase(database, name), sum));
             leftOut.addAll(names(side, database, "left_out"));
             written.addAll(names(side, database, "strangers"));

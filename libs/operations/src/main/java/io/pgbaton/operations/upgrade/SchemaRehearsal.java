@@ -47,7 +47,7 @@ public final class SchemaRehearsal {
               from pg_database d where datname = 'template1'\
             """;
 
-    private static final Pattern COMPLAINT =
+    private static final Pattern ERROR_LINE =
             Pattern.compile("(?:.*: )?(?:ERROR|WARNING|FATAL|PANIC):\\s+(.*)");
 
     private final Path old;
@@ -125,7 +125,7 @@ public final class SchemaRehearsal {
             server.awaitReadyAndQuery(superuser, "select 1");
             execute(server, superuser, schema);
             found.remove("role \"%s\" already exists".formatted(superuser));
-            publish(server, superuser, SideReplication.FORTH);
+            publish(server, superuser, SideReplication.FORWARD_PUBLICATION);
             UpgradedCopy.removeAttverOptions(server, superuser);
         }
         progress.accept("upgrading the temporary server to PostgreSQL " + to);
@@ -143,7 +143,7 @@ public final class SchemaRehearsal {
         ServerPrograms next = ServerPrograms.ofVersion(Integer.toString(to));
         try (CopyServer server = CopyServer.start(made, next, false)) {
             server.awaitReadyAndQuery(superuser, "select 1");
-            publish(server, superuser, SideReplication.BACK);
+            publish(server, superuser, SideReplication.REVERSE_PUBLICATION);
         }
         return List.copyOf(found);
     }
@@ -167,7 +167,7 @@ public final class SchemaRehearsal {
         server.execute(superuser, "postgres", file, "--output=/dev/null")
                 .output()
                 .lines()
-                .map(COMPLAINT::matcher)
+                .map(ERROR_LINE::matcher)
                 .filter(Matcher::matches)
                 .forEach(complaint -> found.add(complaint.group(1)));
     }

@@ -36,7 +36,8 @@ public final class SideDatabases implements AutoCloseable {
      * Tests whether a database takes part in the upgrade. One that was created later lacks the
      * functions, and is reported by the catalog comparison.
      */
-    private static final String OURS = "select to_regnamespace('pgbaton_upgrade') is not null";
+    private static final String IN_UPGRADE_QUERY =
+            "select to_regnamespace('pgbaton_upgrade') is not null";
 
     /**
      * Lets a session write on a fenced side, which is read-only by default and never completes a
@@ -51,7 +52,7 @@ public final class SideDatabases implements AutoCloseable {
                     + Sql.literal(APPLICATION_NAME)
                     + " and pid <> pg_backend_pid()";
 
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration STEP_DURATION = Duration.ofMillis(100);
 
     private final Duration timeout;
     private final StepGuard guard;
@@ -93,7 +94,7 @@ public final class SideDatabases implements AutoCloseable {
                     continue;
                 }
                 Session session = side.connect(dialer, spec, node, database);
-                if (!session.query(OURS, timeout).isTrue()) {
+                if (!session.query(IN_UPGRADE_QUERY, timeout).isTrue()) {
                     side.sessions.remove(database);
                     session.close();
                 }
@@ -112,7 +113,7 @@ public final class SideDatabases implements AutoCloseable {
         Login login = new Login(spec.credentials().control(), database, APPLICATION_NAME, false);
         Session session = dialer.connect(spec.nodeOrThrow(node).address(), login, timeout);
         sessions.put(database, session);
-        guard.check(LOOK);
+        guard.check(STEP_DURATION);
         session.query(WRITES, timeout);
         return session;
     }

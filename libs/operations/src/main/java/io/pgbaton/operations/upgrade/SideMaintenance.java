@@ -19,7 +19,7 @@ public final class SideMaintenance {
      * The timeout for long maintenance statements. Rebuilding an index of a large table takes
      * hours.
      */
-    private static final Duration LONG = Duration.ofDays(1);
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofDays(1);
 
     private final SideDatabases side;
 
@@ -57,7 +57,9 @@ public final class SideMaintenance {
                             + ")";
             for (String index : side.ask(database, indexes).firstColumn()) {
                 side.session(database)
-                        .query("select pgbaton_upgrade.reindex(" + Sql.literal(index) + ")", LONG);
+                        .query(
+                                "select pgbaton_upgrade.reindex(" + Sql.literal(index) + ")",
+                                STATEMENT_TIMEOUT);
             }
         }
     }
@@ -68,7 +70,8 @@ public final class SideMaintenance {
      */
     public void analyze() throws NodeException {
         for (String database : side.databases()) {
-            side.session(database).query("select pgbaton_upgrade.analyze_rest()", LONG);
+            side.session(database)
+                    .query("select pgbaton_upgrade.analyze_rest()", STATEMENT_TIMEOUT);
         }
     }
 

@@ -24,13 +24,13 @@ public final class SideReplication {
      * The name of the publication through which the new side replicates from the old one until the
      * switchover.
      */
-    public static final String FORTH = "pgbaton_upgrade";
+    public static final String FORWARD_PUBLICATION = "pgbaton_upgrade";
 
     /**
      * The name of the publication through which the old side replicates from the new one after the
      * switchover.
      */
-    public static final String BACK = "pgbaton_back";
+    public static final String REVERSE_PUBLICATION = "pgbaton_back";
 
     /**
      * The slot that retains WAL for the base backup that becomes the new side, until the backup has
@@ -52,8 +52,8 @@ public final class SideReplication {
      * Returns the name under which the inactive side publishes. The publication enables the switch
      * back once that side is active, and until then reveals other writers on it.
      */
-    public static String switchbackPublication(MajorUpgrade order) {
-        return order.moved() ? FORTH : BACK;
+    public static String switchbackPublication(MajorUpgrade upgrade) {
+        return upgrade.moved() ? FORWARD_PUBLICATION : REVERSE_PUBLICATION;
     }
 
     /**
@@ -202,12 +202,12 @@ public final class SideReplication {
      */
     public void dropUpgradeObjects() throws NodeException {
         for (String database : side.databases()) {
-            for (String name : List.of(FORTH, BACK)) {
+            for (String name : List.of(FORWARD_PUBLICATION, REVERSE_PUBLICATION)) {
                 dropSlot(database, slot(name, database));
             }
             if (side.ask(database, "select to_regnamespace('pgbaton_upgrade') is not null")
                     .isTrue()) {
-                for (String name : List.of(FORTH, BACK)) {
+                for (String name : List.of(FORWARD_PUBLICATION, REVERSE_PUBLICATION)) {
                     side.ask(database, call("unsubscribe", name));
                     side.ask(database, call("unpublish", name));
                 }

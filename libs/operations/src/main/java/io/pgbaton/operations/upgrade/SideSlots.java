@@ -49,7 +49,7 @@ public record SideSlots(List<Slot> slots, String held) {
      * Tests whether {@code pgbaton_upgrade.following()} exists. An earlier release of pgbaton did
      * not install it.
      */
-    private static final String TELLS =
+    private static final String HAS_FOLLOWING_FUNCTION =
             "select to_regprocedure('pgbaton_upgrade.following()') is not null";
 
     /** Selects the replication status of each database on the inactive side. */
@@ -66,13 +66,16 @@ public record SideSlots(List<Slot> slots, String held) {
      * @param serving the current cluster file
      */
     public static SideSlots of(
-            NodeDialer dialer, ClusterSpec serving, MajorUpgrade order, Duration timeout)
+            NodeDialer dialer, ClusterSpec serving, MajorUpgrade upgrade, Duration timeout)
             throws NodeException {
-        String name = order.moved() ? SideReplication.BACK : SideReplication.FORTH;
+        String name =
+                upgrade.moved()
+                        ? SideReplication.REVERSE_PUBLICATION
+                        : SideReplication.FORWARD_PUBLICATION;
         String query =
                 QUERY.formatted(SlotInvalidation.REASON, Sql.literal("^" + name + "_[0-9]+$"));
         Rows rows =
-                ask(dialer, serving, order.publisher(), ControlSession.DATABASE, query, timeout);
+                ask(dialer, serving, upgrade.publisher(), ControlSession.DATABASE, query, timeout);
         return new SideSlots(
                 IntStream.range(0, rows.values().size()).mapToObj(row -> slot(rows, row)).toList(),
                 rows.isEmpty()
@@ -152,11 +155,11 @@ public record SideSlots(List<Slot> slots, String held) {
      * string if no reason is known.
      */
     public String readApplyErrors(
-            NodeDialer dialer, ClusterSpec other, MajorUpgrade order, Duration timeout)
+            NodeDialer dialer, ClusterSpec other, MajorUpgrade upgrade, Duration timeout)
             throws NodeException {
         return readApplyErrors(
-                (database, sql) -> ask(dialer, other, order.first(), database, sql, timeout),
-                order.first());
+                (database, sql) -> ask(dialer, other, upgrade.first(), database, sql, timeout),
+                upgrade.first());
     }
 
     /**
@@ -165,7 +168,7 @@ public record SideSlots(List<Slot> slots, String held) {
      * since are ignored.
      */
     String readApplyErrors(SchemaChanges.Question follower, String name) throws NodeException {
-        if (!follower.ask(ControlSession.DATABASE, TELLS).isTrue()) {
+        if (!follower.ask(ControlSession.DATABASE, HAS_FOLLOWING_FUNCTION).isTrue()) {
             return "";
         }
         Rows rows = follower.ask(ControlSession.DATABASE, FOLLOWING);

@@ -25,13 +25,13 @@ public record UpgradeFinding(
     }
 
     static UpgradeFinding of(
-            UpgradePrecheck obstacle, @Nullable String database, List<String> names) {
+            UpgradePrecheck precheck, @Nullable String database, List<String> names) {
         return new UpgradeFinding(
-                obstacle,
+                precheck,
                 database,
-                obstacle.blocksUpgrade(),
-                obstacle.summary(),
+                precheck.blocksUpgrade(),
+                precheck.summary(),
                 names,
-                obstacle.advice());
+                precheck.advice());
     }
 }

@@ -18,7 +18,7 @@ public final class UpgradeGrants {
             List.of("schema", "grants", "catalogs", "following", "tables", "rows", "rights");
 
     /** The parts of the script for a template database, which is compared but not replicated. */
-    private static final List<String> OF_TEMPLATES =
+    private static final List<String> TEMPLATE_PARTS =
             List.of("schema", "catalogs", "tables", "template", "rights");
 
     /**
@@ -33,7 +33,7 @@ public final class UpgradeGrants {
     /** Returns the psql script for the given databases and templates. */
     public static String script(String control, List<String> databases, List<String> templates) {
         String role = '"' + control.replace("\"", "\"\"") + '"';
-        String ofTemplates = texts(OF_TEMPLATES).replace("pgbaton_upgrade", Templates.SCHEMA);
+        String ofTemplates = texts(TEMPLATE_PARTS).replace("pgbaton_upgrade", Templates.SCHEMA);
         return "\\set ON_ERROR_STOP on\n"
                 + inEach(databases, texts(PARTS).replace("${control}", role))
                 + inEach(templates, ofTemplates.replace("${control}", role));

@@ -355,7 +355,7 @@ public enum UpgradePrecheck {
      * Counts the databases that the upgrade migrates. A database created after the start is not
      * migrated.
      */
-    private static final String CARRIED =
+    private static final String MIGRATED_DATABASES =
             """
             with carried (count) as (
               select coalesce(nullif(count(distinct database), 0), (select count(*) from pg_database where not datistemplate))
@@ -418,7 +418,7 @@ public enum UpgradePrecheck {
     /** Returns the check's query, which yields one row with the name of each affected object. */
     String query() {
         return (names.contains("tables t") || names.contains("from tables") ? TABLES : "")
-                + (names.contains("from carried") ? CARRIED : "")
+                + (names.contains("from carried") ? MIGRATED_DATABASES : "")
                 + "select name from ("
                 + names
                 + ") found (name) order by 1";

@@ -64,11 +64,11 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
                             .singleText();
             databases = session.query(DATABASES, timeout).firstColumn();
             templates = session.query(Templates.DATABASES, timeout).firstColumn();
-            for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
-                if (obstacle.hasQueryFor(Scope.CLUSTER)) {
-                    List<String> names = session.query(obstacle.query(), timeout).firstColumn();
+            for (UpgradePrecheck precheck : UpgradePrecheck.values()) {
+                if (precheck.hasQueryFor(Scope.CLUSTER)) {
+                    List<String> names = session.query(precheck.query(), timeout).firstColumn();
                     if (!names.isEmpty()) {
-                        findings.add(UpgradeFinding.of(obstacle, null, names));
+                        findings.add(UpgradeFinding.of(precheck, null, names));
                     }
                 }
             }
@@ -120,11 +120,11 @@ public record UpgradeSurvey(String version, String system, List<UpgradeFinding> 
     private static List<UpgradeFinding> inside(Session session, String database, Duration timeout)
             throws NodeException {
         List<UpgradeFinding> findings = new ArrayList<>();
-        for (UpgradePrecheck obstacle : UpgradePrecheck.values()) {
-            if (obstacle.hasQueryFor(Scope.DATABASE)) {
-                List<String> names = session.query(obstacle.query(), timeout).firstColumn();
+        for (UpgradePrecheck precheck : UpgradePrecheck.values()) {
+            if (precheck.hasQueryFor(Scope.DATABASE)) {
+                List<String> names = session.query(precheck.query(), timeout).firstColumn();
                 if (!names.isEmpty()) {
-                    findings.add(UpgradeFinding.of(obstacle, database, names));
+                    findings.add(UpgradeFinding.of(precheck, database, names));
                 }
             }
         }

@@ -36,7 +36,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
      * The suffix under which the cluster's own configuration files are set aside during the
      * conversion.
      */
-    private static final String KEPT = ".cluster";
+    private static final String ORIGINAL_SUFFIX = ".cluster";
 
     private static final String SUPERUSER = "select rolname from pg_roles where oid = 10";
     private static final String DATABASES = "select datname from pg_database where datallowconn";
@@ -59,7 +59,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
     /** Selects the settings that the cluster's servers require (grants.sql). */
     private static final String NEEDS = "select configuration from pgbaton_upgrade.needed";
 
-    private static final String INTO_FOLDER = "cd \"$1\" && shift && exec \"$@\"";
+    private static final String INTO_DIRECTORY = "cd \"$1\" && shift && exec \"$@\"";
 
     /**
      * A copy that has finished WAL replay and can be upgraded.
@@ -153,7 +153,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
                             List.of(
                                     "sh",
                                     "-c",
-                                    INTO_FOLDER,
+                                    INTO_DIRECTORY,
                                     "-",
                                     newDataDirectory.toString(),
                                     next.path("pg_upgrade"),
@@ -209,7 +209,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
      */
     private void restoreConfigFiles() throws IOException {
         for (String file : FILES) {
-            Path cluster = copy.resolve(file + KEPT);
+            Path cluster = copy.resolve(file + ORIGINAL_SUFFIX);
             Files.deleteIfExists(newDataDirectory.resolve(file));
             if (Files.exists(cluster) && !file.equals("postgresql.auto.conf")) {
                 Files.move(cluster, newDataDirectory.resolve(file));
@@ -245,7 +245,7 @@ public record UpgradedCopy(Path copy, Path newDataDirectory, int to) {
                 if (Files.exists(data.resolve(file))) {
                     Files.move(
                             data.resolve(file),
-                            data.resolve(file + KEPT),
+                            data.resolve(file + ORIGINAL_SUFFIX),
                             StandardCopyOption.REPLACE_EXISTING);
                 }
             }

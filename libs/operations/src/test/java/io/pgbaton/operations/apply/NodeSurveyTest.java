@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verifies that a dry run reports an unusable password file without connecting to any node. */
 class NodeSurveyTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final NodeSurvey survey =
             new NodeSurvey(
@@ -26,7 +26,7 @@ class NodeSurveyTest {
     @Test
     void shouldReportAMissingPasswordFile() {
         // Given
-        Path file = folder.resolve("control");
+        Path file = directory.resolve("control");
 
         // When, Then
         assertThatThrownBy(() -> survey.plan(spec(file), null))
@@ -38,7 +38,7 @@ class NodeSurveyTest {
     @Test
     void shouldReportAWorldReadablePasswordFile() throws IOException {
         // Given
-        Path file = Files.writeString(folder.resolve("control"), "secret\n");
+        Path file = Files.writeString(directory.resolve("control"), "secret\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
         // When, Then

@@ -115,23 +115,23 @@ class AuditLogTest {
 
     private void add(int count, Instant first, OperationResult result) {
         for (int i = 0; i < count; i++) {
-            Requester by = Requester.selfDeclared("ann", null);
+            Requester requester = Requester.selfDeclared("ann", null);
             log.commit(
-                    OperationRecord.of(OperationType.APPLY, by, first.plusSeconds(i), "")
+                    OperationRecord.of(OperationType.APPLY, requester, first.plusSeconds(i), "")
                             .withResult(result, null),
-                    by,
+                    requester,
                     List.of());
         }
     }
 
     private RestartRequest submit(boolean dryRun) {
-        Requester by = Requester.selfDeclared("ann", null);
-        RestartRequest request = RestartRequest.request(by.id(), "ann", null, dryRun, NOW);
+        Requester requester = Requester.selfDeclared("ann", null);
+        RestartRequest request = RestartRequest.request(requester.id(), "ann", null, dryRun, NOW);
         assertThat(
                         log.submit(
-                                OperationRecord.of(OperationType.RESTART, by, NOW, "")
+                                OperationRecord.of(OperationType.RESTART, requester, NOW, "")
                                         .asDryRun(dryRun),
-                                by,
+                                requester,
                                 KEY,
                                 store.get(KEY),
                                 request))

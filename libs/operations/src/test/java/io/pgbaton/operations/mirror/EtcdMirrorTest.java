@@ -50,16 +50,16 @@ class EtcdMirrorTest {
     void shouldNotifyAllListenersIfEtcdIsUnreachableAndServeCachedData() {
         // Given
         store.put(ALERT, "a");
-        AtomicInteger told = new AtomicInteger();
-        mirror.onChange(key("nothing").path(), told::incrementAndGet);
+        AtomicInteger reported = new AtomicInteger();
+        mirror.onChange(key("nothing").path(), reported::incrementAndGet);
         mirror.start();
-        await().until(() -> mirror.isReachable() && told.get() == 1);
+        await().until(() -> mirror.isReachable() && reported.get() == 1);
 
         // When
         store.away(true);
 
         // Then
-        await().until(() -> told.get() == 2);
+        await().until(() -> reported.get() == 2);
         assertThat(mirror.isReachable()).isFalse();
         assertThat(mirror.view().get(ALERT)).isPresent();
     }

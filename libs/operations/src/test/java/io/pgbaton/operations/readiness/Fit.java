@@ -25,7 +25,7 @@ public final class Fit {
     private List<AsynchronousSubscription> subscriptions = List.of();
     private NodeFitness.Logins logins = new NodeFitness.Logins(List.of(), List.of());
     private WalRetention wal = WalRetention.UNKNOWN;
-    private Headroom headroom = Headroom.PLENTY;
+    private Headroom headroom = Headroom.UNLIMITED;
     private @Nullable HbaRules hba = lets("0.0.0.0", "replication", "postgres");
     private @Nullable Instant certifiedUntil;
 

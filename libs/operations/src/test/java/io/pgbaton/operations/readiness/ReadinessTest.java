@@ -76,10 +76,12 @@ class ReadinessTest {
                         .set("synchronous_standby_names", names));
 
         // When
-        List<String> told = Readiness.of(ManagedBy.OTHERS, spec, nodes, tried, NOW).messages();
+        List<String> reported = Readiness.of(ManagedBy.OTHERS, spec, nodes, tried, NOW).messages();
 
         // Then
-        assertThat(told).hasSize(fix == null ? 0 : 1).allMatch(text -> text.contains("to " + fix));
+        assertThat(reported)
+                .hasSize(fix == null ? 0 : 1)
+                .allMatch(text -> text.contains("to " + fix));
     }
 
     @Test
@@ -378,7 +380,7 @@ class ReadinessTest {
 
         // When
         List<ReadinessFinding> found =
-                Readiness.ofServer(spec, "pg1", settings, WalRetention.UNKNOWN, Headroom.PLENTY);
+                Readiness.ofServer(spec, "pg1", settings, WalRetention.UNKNOWN, Headroom.UNLIMITED);
 
         // Then
         assertThat(found)

@@ -34,7 +34,7 @@ class ReplicationLoginsTest {
         // When
         Readiness found =
                 found(
-                        Readiness.GOOD,
+                        Readiness.NO_PROBLEMS,
                         toPg2("pg1", Result.SUCCEEDED, ""),
                         toPg2("pg3", Result.FAILED, AT + error));
 
@@ -53,7 +53,7 @@ class ReplicationLoginsTest {
         // When
         Readiness found =
                 found(
-                        Readiness.GOOD,
+                        Readiness.NO_PROBLEMS,
                         toPg2("pg1", Result.NO_REWIND, AT + "fe_sendauth: no password supplied"));
 
         // Then
@@ -66,7 +66,7 @@ class ReplicationLoginsTest {
         // When
         Readiness found =
                 found(
-                        Readiness.GOOD,
+                        Readiness.NO_PROBLEMS,
                         toPg2("pg1", Result.SUCCEEDED, ""),
                         toPg2("pg3", Result.UNTESTED, "dblink is missing"));
 
@@ -100,7 +100,9 @@ class ReplicationLoginsTest {
         // When
         Readiness found =
                 new ReplicationLogins(attempts)
-                        .addTo(Readiness.GOOD, ClusterFiles.orders(size, "pg%d", "10.0.0.%d", ""));
+                        .addTo(
+                                Readiness.NO_PROBLEMS,
+                                ClusterFiles.orders(size, "pg%d", "10.0.0.%d", ""));
 
         // Then
         assertThat(found.messages())

@@ -44,12 +44,12 @@ class BackInTimeModelTest {
         UNDO
     }
 
-    private record Node(boolean restored, boolean runs, Plan plan, @Nullable Step told) {
+    private record Node(boolean restored, boolean runs, Plan plan, @Nullable Step reported) {
 
         private static final Node OLD = new Node(false, true, Plan.NONE, null);
 
         private Node plans(Plan next) {
-            return new Node(restored, runs, next, told);
+            return new Node(restored, runs, next, reported);
         }
 
         private Node tells(Step step) {
@@ -57,15 +57,15 @@ class BackInTimeModelTest {
         }
 
         private Node has(boolean data) {
-            return new Node(data, runs, Plan.NONE, told);
+            return new Node(data, runs, Plan.NONE, reported);
         }
 
         private Node started() {
-            return new Node(restored, true, Plan.NONE, told);
+            return new Node(restored, true, Plan.NONE, reported);
         }
 
         private Node stopped() {
-            return new Node(restored, false, Plan.NONE, told);
+            return new Node(restored, false, Plan.NONE, reported);
         }
     }
 
@@ -210,13 +210,13 @@ class BackInTimeModelTest {
     }
 
     private static Node decided(World world, String name, Node node) {
-        Restoration order = world.order() == null ? null : order(world);
+        Restoration restoration = world.order() == null ? null : order(world);
         RestoreAction next =
                 RestoreAction.of(
                                 name,
                                 node.restored() ? "this" : "",
                                 true,
-                                order,
+                                restoration,
                                 told(world),
                                 Set.copyOf(NODES),
                                 SOURCE)
@@ -232,17 +232,17 @@ class BackInTimeModelTest {
     }
 
     private static Map<String, RestoreProgress> told(World world) {
-        Map<String, RestoreProgress> told = new HashMap<>();
+        Map<String, RestoreProgress> reported = new HashMap<>();
         world.nodes()
                 .forEach(
                         (name, node) -> {
-                            if (node.told() != null) {
-                                told.put(
+                            if (node.reported() != null) {
+                                reported.put(
                                         name,
                                         new RestoreProgress(
                                                 name,
                                                 "this",
-                                                node.told(),
+                                                node.reported(),
                                                 Promise.NONE,
                                                 "",
                                                 0,
@@ -250,7 +250,7 @@ class BackInTimeModelTest {
                                                 null));
                             }
                         });
-        return told;
+        return reported;
     }
 
     private static Restoration order(World world) {

@@ -45,15 +45,16 @@ class RestoreActionTest {
     @Test
     void shouldIgnoreReportsForAnotherRestoreRequest() {
         // Given
-        Map<String, RestoreProgress> told = new HashMap<>();
+        Map<String, RestoreProgress> reported = new HashMap<>();
         for (String node : ALL) {
-            told.put(node, new RestoreProgress(node, "older", Step.READY, OLD, "", 0, NOW, null));
+            reported.put(
+                    node, new RestoreProgress(node, "older", Step.READY, OLD, "", 0, NOW, null));
         }
 
         // Then
-        assertThat(RestoreAction.of("pg1", "older", true, order(Set.of()), told, ALL, "pg1"))
+        assertThat(RestoreAction.of("pg1", "older", true, order(Set.of()), reported, ALL, "pg1"))
                 .containsInstanceOf(RestoreAction.Wait.class);
-        assertThat(RestoreAction.of("pg2", "older", true, order(Set.of()), told, ALL, "pg1"))
+        assertThat(RestoreAction.of("pg2", "older", true, order(Set.of()), reported, ALL, "pg1"))
                 .containsInstanceOf(RestoreAction.Wait.class);
     }
 
@@ -68,10 +69,10 @@ class RestoreActionTest {
     @Test
     void shouldStartOnRestoredDataWhileTheRestoreIsInProgress() {
         // Given
-        Restoration order = order(Set.of());
+        Restoration restoration = order(Set.of());
 
         // Then
-        assertThat(next("pg1", order.id(), order, Map.of()))
+        assertThat(next("pg1", restoration.id(), restoration, Map.of()))
                 .isInstanceOf(RestoreAction.Start.class);
     }
 
@@ -138,14 +139,15 @@ class RestoreActionTest {
     }
 
     private static @Nullable RestoreAction next(
-            String node, String restored, Restoration order, Map<String, Step> steps) {
-        Map<String, RestoreProgress> told = new HashMap<>();
+            String node, String restored, Restoration restoration, Map<String, Step> steps) {
+        Map<String, RestoreProgress> reported = new HashMap<>();
         steps.forEach(
                 (name, step) ->
-                        told.put(
+                        reported.put(
                                 name,
                                 new RestoreProgress(
-                                        name, order.id(), step, OLD, "", 0, NOW, null)));
-        return RestoreAction.of(node, restored, true, order, told, ALL, "pg1").orElse(null);
+                                        name, restoration.id(), step, OLD, "", 0, NOW, null)));
+        return RestoreAction.of(node, restored, true, restoration, reported, ALL, "pg1")
+                .orElse(null);
     }
 }

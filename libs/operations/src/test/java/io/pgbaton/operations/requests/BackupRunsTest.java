@@ -49,7 +49,7 @@ class BackupRunsTest {
         BackupRun run = submitted.request(BackupRun.class);
         store.put(KEY, run.withNextAttempt(NOON).awaitingRetry(NOON, "no space"));
         Instant evening = NOON.plus(Duration.ofHours(6));
-        List<String> told = new ArrayList<>();
+        List<String> reported = new ArrayList<>();
         OperationWait wait =
                 new OperationWait(
                         operations,
@@ -63,12 +63,12 @@ class BackupRunsTest {
 
         // When
         BackupRun ended =
-                wait.await(submitted, running -> told.add(String.valueOf(running.detail())))
+                wait.await(submitted, running -> reported.add(String.valueOf(running.detail())))
                         .request(BackupRun.class);
 
         // Then
         assertThat(ended.state()).isEqualTo(State.DONE);
-        assertThat(told).containsOnly("no space");
+        assertThat(reported).containsOnly("no space");
     }
 
     @Test

@@ -40,9 +40,9 @@ class UpgradeRequestsTest {
                 by("ann"), spec, "pg1", next, ClusterSpecReader.readStored(next), 17, 18);
     }
 
-    private void write(MajorUpgrade order) {
+    private void write(MajorUpgrade upgrade) {
         Versioned<MajorUpgrade> found = store.get(KEY).orElseThrow();
-        store.commit(null, List.of(Change.replace(KEY, found, order)));
+        store.commit(null, List.of(Change.replace(KEY, found, upgrade)));
     }
 
     @Test
@@ -58,7 +58,8 @@ class UpgradeRequestsTest {
                 "pg2-18 | pg2 | pg2 (db2:5433) is already in use",
                 "5433 | 5432 | pg1-18 (db1:5432) is already in use"
             })
-    void shouldRefuseAFileThatWouldAffectTheActiveServers(String right, String wrong, String told) {
+    void shouldRefuseAFileThatWouldAffectTheActiveServers(
+            String right, String wrong, String reported) {
         // Given
         String next = new UpgradeClusterFile(17, 18).file(FILE).replace(right, wrong);
         ClusterSpec spec = ClusterSpecReader.readStored(FILE);
@@ -75,7 +76,7 @@ class UpgradeRequestsTest {
                                         17,
                                         18))
                 .isInstanceOf(RequestFailedException.class)
-                .hasMessageContaining(told);
+                .hasMessageContaining(reported);
         assertThat(store.get(KEY)).isEmpty();
     }
 
@@ -135,9 +136,9 @@ class UpgradeRequestsTest {
     @Test
     void shouldStillRequestTheStepIfTheRecordChangedConcurrently() {
         // Given
-        MajorUpgrade order = started().withState(State.FOLLOWING, null);
-        write(order);
-        store.afterReads(1, () -> store.put(KEY, order.withState(State.FOLLOWING, "catches up")));
+        MajorUpgrade upgrade = started().withState(State.FOLLOWING, null);
+        write(upgrade);
+        store.afterReads(1, () -> store.put(KEY, upgrade.withState(State.FOLLOWING, "catches up")));
 
         // When
         MajorUpgrade asked = upgrades.switchSides(by("bob"), false, List.of());

@@ -34,10 +34,10 @@ class ReadEndpointPolicyTest {
         NodeLine node = node("pg2", role, kind, details, lag);
 
         // When
-        String told = door(Reads.WhenNone.PRIMARY, false, PRIMARY, node).objection(node);
+        String reported = door(Reads.WhenNone.PRIMARY, false, PRIMARY, node).objection(node);
 
         // Then
-        assertThat(told == null ? "" : told).isEqualTo(objection);
+        assertThat(reported == null ? "" : reported).isEqualTo(objection);
     }
 
     @Test

@@ -33,10 +33,10 @@ class InactiveSideStatusTest {
     @Test
     void shouldFindNoBlockersForASideThatKeepsUp() {
         // When
-        InactiveSideStatus look = look(order());
+        InactiveSideStatus status = look(order());
 
         // Then
-        assertThat(look)
+        assertThat(status)
                 .isEqualTo(
                         new InactiveSideStatus(
                                 4096L,
@@ -151,23 +151,23 @@ class InactiveSideStatusTest {
         answers = false;
 
         // When
-        InactiveSideStatus look = look(order());
+        InactiveSideStatus status = look(order());
 
         // Then
-        assertThat(look.behind()).isNull();
-        assertThat(look.against()).containsExactly("pg1 cannot be queried: silence");
+        assertThat(status.behind()).isNull();
+        assertThat(status.against()).containsExactly("pg1 cannot be queried: silence");
     }
 
     private static List<@Nullable String> slot(String behind, String lost, String active) {
         return Arrays.asList("orders", behind, "12 MB", lost, active, "0/2000", "idle_timeout");
     }
 
-    private InactiveSideStatus look(MajorUpgrade order) {
-        String serving = order.moved() ? other() : FILE;
+    private InactiveSideStatus look(MajorUpgrade upgrade) {
+        String serving = upgrade.moved() ? other() : FILE;
         return InactiveSideStatus.of(
                 dialer(),
                 ClusterSpecReader.read(serving, "the test"),
-                order,
+                upgrade,
                 Duration.ofSeconds(1));
     }
 

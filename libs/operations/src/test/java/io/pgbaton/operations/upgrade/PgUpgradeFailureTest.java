@@ -25,10 +25,11 @@ class PgUpgradeFailureTest {
                 """);
 
         // When
-        String told = told("Checking for libraries   fatal\n\nA list is in the file:\n    " + list);
+        String reported =
+                told("Checking for libraries   fatal\n\nA list is in the file:\n    " + list);
 
         // Then
-        assertThat(told)
+        assertThat(reported)
                 .isEqualTo(
                         "pg_upgrade exited with status 1: could not load library \"$libdir/postgis-3\":"
                                 + " ERROR:  could not access file; In database: orders");

@@ -51,7 +51,7 @@ public final class PgBouncerConsole implements Console {
     private final Map<String, PauseConnection> assigned = new HashMap<>();
     private final AtomicBoolean pinging = new AtomicBoolean();
     private @Nullable Session session;
-    private boolean versionTold;
+    private boolean versionReported;
 
     /**
      * Creates a console client without connecting.
@@ -254,8 +254,8 @@ public final class PgBouncerConsole implements Console {
         fresh.onClosed(onLost);
         session = fresh;
         String version = fresh.query("SHOW VERSION", STATEMENT).singleText();
-        if (!versionTold) {
-            versionTold = true;
+        if (!versionReported) {
+            versionReported = true;
             LOG.infof("connected to the PgBouncer console console=%s version=%s", address, version);
             if (ConsoleAnswers.vulnerable(version)) {
                 LOG.warnf(

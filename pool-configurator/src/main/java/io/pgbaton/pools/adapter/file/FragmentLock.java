@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FragmentLock(FileChannel channel) implements Closeable {
 
-    private static final Duration PATIENCE = Duration.ofMillis(300);
+    private static final Duration TIMEOUT = Duration.ofMillis(300);
 
     /**
      * Takes the lock. The wait is short, because the lock is held only for the duration of a
@@ -32,7 +32,7 @@ record FragmentLock(FileChannel channel) implements Closeable {
     static FragmentLock take(Path file) throws IOException {
         Path path = file.resolveSibling("." + file.getFileName() + ".lock");
         return Wait.every(Duration.ofMillis(1))
-                .until(PATIENCE, () -> Optional.ofNullable(tryTake(path)), Optional::isPresent)
+                .until(TIMEOUT, () -> Optional.ofNullable(tryTake(path)), Optional::isPresent)
                 .orElseThrow(
                         () ->
                                 new IOException(

@@ -36,7 +36,7 @@ public final class PcpPgpool implements Pgpool {
      * The time limit for a PCP session. pgpool acknowledges commands immediately, so most of it is
      * a margin for a busy machine.
      */
-    private static final Duration CONVERSATION = Duration.ofSeconds(2);
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeAddress pcp;
     private final Role user;
@@ -44,7 +44,7 @@ public final class PcpPgpool implements Pgpool {
     private final List<Node> nodes;
     private final Function<String, Set<String>> addresses;
     private final Set<String> advised = new HashSet<>();
-    private boolean rash;
+    private boolean premature;
     private boolean watchdog;
     private boolean onlyThePrimary;
 
@@ -94,7 +94,7 @@ public final class PcpPgpool implements Pgpool {
         if (obstacle.isPresent()) {
             throw new ConsoleFailure(pcp + " cannot be managed: " + obstacle.get(), null);
         }
-        rash = settings.detachesWithoutHealthCheck();
+        premature = settings.detachesWithoutHealthCheck();
         watchdog = settings.watchdog();
         onlyThePrimary = settings.usesOnlyThePrimary();
         return known(settings);
@@ -103,10 +103,10 @@ public final class PcpPgpool implements Pgpool {
     @Override
     public boolean writesTo(Target target) throws ConsoleFailure {
         return ask(
-                talk -> {
-                    for (PgpoolBackend backend : known(talk.settings())) {
+                pcp -> {
+                    for (PgpoolBackend backend : known(pcp.settings())) {
                         if (backend.node().equals(target.node())
-                                && talk.usesAsPrimary(backend.id())) {
+                                && pcp.usesAsPrimary(backend.id())) {
                             return true;
                         }
                     }
@@ -124,17 +124,17 @@ public final class PcpPgpool implements Pgpool {
             throws ConsoleFailure {
         Map<Integer, DetachInfo> departures =
                 ask(
-                        talk ->
-                                talk.detachments(
-                                        backends.stream().map(PgpoolBackend::id).toList(), rash));
+                        pcp ->
+                                pcp.detachments(
+                                        backends.stream().map(PgpoolBackend::id).toList(), premature));
         return backends.stream()
                 .filter(b -> takenOut(departures.get(b.id()), well.contains(b.node())))
                 .map(PgpoolBackend::node)
                 .collect(Collectors.toSet());
     }
 
-    private static boolean takenOut(@Nullable DetachInfo departure, boolean well) {
-        return departure != null && departure.isManual(well);
+    private static boolean takenOut(@Nullable DetachInfo detachInfo, boolean healthy) {
+        return detachInfo != null && detachInfo.isManual(healthy);
     }
 
     @Override
@@ -150,8 +150,8 @@ public final class PcpPgpool implements Pgpool {
     @Override
     public void attach(int backend) throws ConsoleFailure {
         ask(
-                talk -> {
-                    talk.attach(backend);
+                pcp -> {
+                    pcp.attach(backend);
                     return backend;
                 });
     }
@@ -159,8 +159,8 @@ public final class PcpPgpool implements Pgpool {
     @Override
     public void detach(int backend) throws ConsoleFailure {
         ask(
-                talk -> {
-                    talk.detach(backend);
+                pcp -> {
+                    pcp.detach(backend);
                     return backend;
                 });
     }
@@ -172,11 +172,11 @@ public final class PcpPgpool implements Pgpool {
     @Override
     public void replace(List<Integer> detach, int attach) throws ConsoleFailure {
         ask(
-                talk -> {
+                pcp -> {
                     for (int backend : detach) {
-                        talk.detach(backend);
+                        pcp.detach(backend);
                     }
-                    talk.attach(attach);
+                    pcp.attach(attach);
                     return attach;
                 });
     }
@@ -184,8 +184,8 @@ public final class PcpPgpool implements Pgpool {
     @Override
     public void setPrimary(int backend) throws ConsoleFailure {
         ask(
-                talk -> {
-                    talk.setPrimary(backend);
+                pcp -> {
+                    pcp.setPrimary(backend);
                     return backend;
                 });
     }
@@ -204,7 +204,7 @@ public final class PcpPgpool implements Pgpool {
     }
 
     private <T> T ask(Question<T> question) throws ConsoleFailure {
-        try (Pcp talk = Pcp.open(pcp, user, CONVERSATION)) {
+        try (Pcp talk = Pcp.open(pcp, user, SESSION_TIMEOUT)) {
             return question.put(talk);
         } catch (PcpFailure e) {
             throw new ConsoleFailure(String.valueOf(e.getMessage()), e);
@@ -214,6 +214,6 @@ public final class PcpPgpool implements Pgpool {
     /** The requests to run in one PCP session. */
     @FunctionalInterface
     private interface Question<T> {
-        T put(Pcp talk) throws PcpFailure;
+        T put(Pcp pcp) throws PcpFailure;
     }
 }

@@ -42,7 +42,7 @@ public final class SessionThroughPgpool {
     private final NodeDialer dialer;
     private final NodeAddress address;
     private final Login login;
-    private boolean versionTold;
+    private boolean versionReported;
 
     /**
      * Creates an instance without connecting.
@@ -106,12 +106,12 @@ public final class SessionThroughPgpool {
         try {
             return dialer.connect(address, login, CONNECT);
         } catch (NodeException e) {
-            String cure =
+            String repair =
                     e.kind() == NodeException.Kind.REJECTED
                             ? "; check that %s is in pgpool's pool_passwd, and that pool_hba.conf allows this host"
                                     .formatted(login.role().user())
                             : "";
-            throw new ConsoleFailure("cannot connect through pgpool: " + e.getMessage() + cure, e);
+            throw new ConsoleFailure("cannot connect through pgpool: " + e.getMessage() + repair, e);
         }
     }
 
@@ -133,10 +133,10 @@ public final class SessionThroughPgpool {
     }
 
     private void tellVersion(Session session) throws NodeException {
-        if (versionTold) {
+        if (versionReported) {
             return;
         }
-        versionTold = true;
+        versionReported = true;
         String version = session.query("SHOW pool_version", STATEMENT).singleText();
         LOG.infof("connected to pgpool pool=%s version=%s", address, version);
         PgpoolVersion.advice(version)

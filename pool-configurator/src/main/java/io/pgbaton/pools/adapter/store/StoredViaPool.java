@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredViaPool implements ViaPool {
 
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Store store;
     private final Key<AppliedPool> key;
-    private volatile @Nullable EtcdCache replica;
+    private volatile @Nullable EtcdCache cache;
 
     public StoredViaPool(Store store, Key<AppliedPool> key) {
         this.store = store;
@@ -29,13 +29,13 @@ public final class StoredViaPool implements ViaPool {
 
     @Override
     public void follow(Consumer<Epoch> led) {
-        EtcdCache followed = new EtcdCache(store, key.path(), news -> tell(led));
-        replica = followed;
-        followed.startSyncing(LOOK);
+        EtcdCache followed = new EtcdCache(store, key.path(), changes -> tell(led));
+        cache = followed;
+        followed.startSyncing(POLL_INTERVAL);
     }
 
     private void tell(Consumer<Epoch> led) {
-        EtcdCache followed = replica;
+        EtcdCache followed = cache;
         if (followed != null) {
             followed.entryAt(key.path())
                     .map(entry -> store.read(entry, AppliedPool.class).value().epoch())
@@ -45,7 +45,7 @@ public final class StoredViaPool implements ViaPool {
 
     @Override
     public void close() {
-        EtcdCache followed = replica;
+        EtcdCache followed = cache;
         if (followed != null) {
             followed.close();
         }

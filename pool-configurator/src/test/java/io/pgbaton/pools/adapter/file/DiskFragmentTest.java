@@ -19,12 +19,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskFragmentTest {
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void shouldReplaceTheFileAndLeaveNoTemporaryFile() throws Exception {
         // Given
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
         disk.replace(fragment(1));
         // When
@@ -32,15 +32,15 @@ class DiskFragmentTest {
         disk.syncDirectory();
         // Then
         assertThat(disk.read()).isEqualTo(fragment(2).text());
-        try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files).containsExactlyInAnyOrder(file, folder.resolve(".pools.ini.lock"));
+        try (Stream<Path> files = Files.list(directory)) {
+            assertThat(files).containsExactlyInAnyOrder(file, directory.resolve(".pools.ini.lock"));
         }
     }
 
     @Test
     void I7_shouldNotReplaceAHigherEpoch() throws Exception {
         // Given
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         new DiskFragment(file, "a").replace(fragment(5));
         DiskFragment late = new DiskFragment(file, "b");
         // When
@@ -53,7 +53,7 @@ class DiskFragmentTest {
     @Test
     void I7_shouldEndOnTheHighestEpochWhateverTheOrder() throws Exception {
         // Given
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         List<Thread> writers = new ArrayList<>();
         // When
         for (int i = 0; i < 4; i++) {
@@ -78,7 +78,7 @@ class DiskFragmentTest {
     @Test
     void shouldBeReadableByPgBouncersUserAtFirstAndKeepTheModeLater() throws Exception {
         // Given
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
         disk.replace(fragment(1));
         String first = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
@@ -94,10 +94,10 @@ class DiskFragmentTest {
     @Test
     void shouldKeepTheOldFileAndSuggestARemedyWhenItCannotWrite() throws Exception {
         // Given: a directory exists at the path of the temporary file
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         DiskFragment disk = new DiskFragment(file, "a");
         disk.replace(fragment(1));
-        Files.createDirectory(folder.resolve(".pools.ini.a.tmp"));
+        Files.createDirectory(directory.resolve(".pools.ini.a.tmp"));
         // When
         assertThatThrownBy(() -> disk.replace(fragment(2)))
                 // Then
@@ -109,7 +109,7 @@ class DiskFragmentTest {
 
     @Test
     void shouldGiveTheRenewalLockToOneConfiguratorWithoutBlockingAReplacement() throws Exception {
-        Path file = folder.resolve("pools.ini");
+        Path file = directory.resolve("pools.ini");
         DiskFragment other = new DiskFragment(file, "b");
         try (Closeable lock = new DiskFragment(file, "a").tryLockRenewal()) {
             assertThat(lock).isNotNull();
@@ -124,7 +124,7 @@ class DiskFragmentTest {
     @Test
     void shouldReadNothingIfTheFileDoesNotExist() throws Exception {
         // When
-        String text = new DiskFragment(folder.resolve("none/pools.ini"), "a").read();
+        String text = new DiskFragment(directory.resolve("none/pools.ini"), "a").read();
         // Then
         assertThat(text).isEmpty();
     }

@@ -96,9 +96,9 @@ public record BackupRun(
     }
 
     /** Returns a copy of this run with a new description of its current activity. */
-    public BackupRun withActivity(String doing) {
+    public BackupRun withActivity(String activity) {
         return new BackupRun(
-                id, author, asked, state, tries, began, ended, doing, proof, incremental);
+                id, author, asked, state, tries, began, ended, activity, proof, incremental);
     }
 
     /** Returns a copy of this run that is waiting for a retry after a failed attempt. */

@@ -123,9 +123,9 @@ public record ForcedFailoverRequest(
 
     /** Returns a copy of this request that has ended before anything was changed. */
     public ForcedFailoverRequest endedWithoutChange(
-            State end, @Nullable String told, @Nullable FailoverReport found) {
+            State end, @Nullable String reported, @Nullable FailoverReport found) {
         check(State.ASKED);
-        return with(end, null, told, found);
+        return with(end, null, reported, found);
     }
 
     /**
@@ -140,9 +140,9 @@ public record ForcedFailoverRequest(
     }
 
     /** Returns a copy of this request that is withdrawn and will not be executed any further. */
-    public ForcedFailoverRequest withdrawn(String told) {
+    public ForcedFailoverRequest withdrawn(String reported) {
         check(State.RUNNING);
-        return with(State.WITHDRAWN, epoch, told, report);
+        return with(State.WITHDRAWN, epoch, reported, report);
     }
 
     /**
@@ -164,10 +164,10 @@ public record ForcedFailoverRequest(
     private ForcedFailoverRequest with(
             State next,
             @Nullable Epoch begun,
-            @Nullable String told,
+            @Nullable String reported,
             @Nullable FailoverReport found) {
         return new ForcedFailoverRequest(
-                id, author, why, to, without, fenced, dryRun, asked, next, begun, told, found);
+                id, author, why, to, without, fenced, dryRun, asked, next, begun, reported, found);
     }
 
     private void check(State expected) {

@@ -151,7 +151,7 @@ public record RestartRequest(
                 id, author, node, dryRun, asked, last ? State.DONE : state, null, all, force);
     }
 
-    public RestartRequest ended(State end, @Nullable String told) {
-        return new RestartRequest(id, author, node, dryRun, asked, end, told, stops, force);
+    public RestartRequest ended(State end, @Nullable String reported) {
+        return new RestartRequest(id, author, node, dryRun, asked, end, reported, stops, force);
     }
 }

@@ -31,7 +31,7 @@ public record RecoveryTarget(
     /** The lower transaction IDs are reserved (PostgreSQL, transam.h). */
     private static final long FIRST_NORMAL_XID = 3;
 
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME = 63;
 
     /**
      * Validates the target.
@@ -49,7 +49,7 @@ public record RecoveryTarget(
         if (restorePoint != null && !isRestorePointName(restorePoint)) {
             throw new IllegalArgumentException(
                     "the name of a restore point must have 1 to "
-                            + LONGEST_NAME
+                            + MAX_NAME
                             + " bytes, and no control characters");
         }
         if (timeline != null && timeline < 1) {
@@ -59,7 +59,7 @@ public record RecoveryTarget(
 
     private static boolean isRestorePointName(String name) {
         return !name.isEmpty()
-                && name.getBytes(StandardCharsets.UTF_8).length <= LONGEST_NAME
+                && name.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME
                 && name.chars().noneMatch(Character::isISOControl);
     }
 

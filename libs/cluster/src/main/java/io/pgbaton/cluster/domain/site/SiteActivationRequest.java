@@ -32,7 +32,7 @@ public record SiteActivationRequest(
     public static final String LOST = "lost";
 
     /** The longest time for the other site's checkpoint and its wait for transactions. */
-    public static final Duration LONGEST_PREPARATION =
+    public static final Duration MAX_PREPARATION =
             SwitchoverRequest.Drain.POLICY_LIMIT.plusMinutes(1);
 
     /**
@@ -86,8 +86,7 @@ public record SiteActivationRequest(
     public boolean expired(Instant now) {
         return waiting()
                 && now.isAfter(
-                        asked.plus(EXPIRES)
-                                .plus(wasStarted() ? LONGEST_PREPARATION : Duration.ZERO));
+                        asked.plus(EXPIRES).plus(wasStarted() ? MAX_PREPARATION : Duration.ZERO));
     }
 
     /**
@@ -117,7 +116,7 @@ public record SiteActivationRequest(
         return new SiteActivationRequest(id, author, asked, dryRun, force, next, found, null);
     }
 
-    public SiteActivationRequest ended(State end, String told) {
-        return new SiteActivationRequest(id, author, asked, dryRun, force, end, checks, told);
+    public SiteActivationRequest ended(State end, String reported) {
+        return new SiteActivationRequest(id, author, asked, dryRun, force, end, checks, reported);
     }
 }

@@ -35,7 +35,7 @@ public record SiteReport(
      * The age at which a report is considered stale. A new one is normally written every few
      * seconds.
      */
-    private static final Duration HOLDS = Duration.ofSeconds(30);
+    private static final Duration VALIDITY = Duration.ofSeconds(30);
 
     /** The current role of a site. */
     public enum Role {
@@ -117,7 +117,7 @@ public record SiteReport(
 
     /** Returns whether this report is recent enough to describe the current state. */
     public boolean validAt(Instant now) {
-        return now.isBefore(at.plus(HOLDS));
+        return now.isBefore(at.plus(VALIDITY));
     }
 
     /**

@@ -218,8 +218,8 @@ public record MajorUpgrade(
     }
 
     /** Returns a copy of this request with a new state and status message. */
-    public MajorUpgrade withState(State next, @Nullable String told) {
-        return with(file, first, publisher, copy, end, moved, next, told);
+    public MajorUpgrade withState(State next, @Nullable String reported) {
+        return with(file, first, publisher, copy, end, moved, next, reported);
     }
 
     /** Returns a copy of this request that reports that a step has failed and is being retried. */
@@ -258,8 +258,8 @@ public record MajorUpgrade(
      * @param left the cluster file of the previously active side
      * @param since the LSN from which the previously active side must replicate
      */
-    public MajorUpgrade withSidesSwitched(String left, Lsn since, String told) {
-        return with(left, publisher, first, copy, since, !moved, State.EXCHANGED, told);
+    public MajorUpgrade withSidesSwitched(String left, Lsn since, String reported) {
+        return with(left, publisher, first, copy, since, !moved, State.EXCHANGED, reported);
     }
 
     private MajorUpgrade with(
@@ -270,7 +270,7 @@ public record MajorUpgrade(
             @Nullable Lsn replayed,
             boolean exchanged,
             State next,
-            @Nullable String told) {
+            @Nullable String reported) {
         return new MajorUpgrade(
                 id,
                 author,
@@ -284,7 +284,7 @@ public record MajorUpgrade(
                 replayed,
                 exchanged,
                 next,
-                told,
+                reported,
                 agreed);
     }
 

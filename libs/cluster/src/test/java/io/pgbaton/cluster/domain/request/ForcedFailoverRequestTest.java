@@ -31,25 +31,25 @@ class ForcedFailoverRequestTest {
                     null);
     private final ForcedFailoverRequest look =
             ForcedFailoverRequest.dryRun("1", "ann", "the room burns", "pg2", true, NOW);
-    private final ForcedFailoverRequest order = look.confirm("2", report.missing(), NOW);
+    private final ForcedFailoverRequest request = look.confirm("2", report.missing(), NOW);
 
     @Test
     void shouldAcceptOnlyTheLossThatTheDryRunShowed() {
         // Then
         assertThat(look.dryRun()).isTrue();
         assertThat(look.without()).isEmpty();
-        assertThat(order.dryRun()).isFalse();
-        assertThat(order.without()).containsExactly("pg3");
-        assertThat(order.id()).isEqualTo("2");
+        assertThat(request.dryRun()).isFalse();
+        assertThat(request.without()).containsExactly("pg3");
+        assertThat(request.id()).isEqualTo("2");
     }
 
     @Test
     void shouldApplyToOneEpochAndOnlyWhileRunning() {
         // When
-        ForcedFailoverRequest running = order.running(new Epoch(4), report);
+        ForcedFailoverRequest running = request.running(new Epoch(4), report);
 
         // Then
-        assertThat(order.runsIn(new Epoch(4))).isFalse();
+        assertThat(request.runsIn(new Epoch(4))).isFalse();
         assertThat(running.runsIn(new Epoch(4))).isTrue();
         assertThat(running.runsIn(new Epoch(5))).isFalse();
         assertThat(running.ended(sealed("pg2")).runsIn(new Epoch(4))).isFalse();
@@ -58,7 +58,7 @@ class ForcedFailoverRequestTest {
     @Test
     void shouldDescribeWhoForcedItAndWhatTheyAccepted() {
         // Then
-        assertThat(order.describe())
+        assertThat(request.describe())
                 .isEqualTo(
                         "forced by ann, accepting the loss of commits that exist only on pg3, with the old primary declared powered off or isolated: the room burns");
     }
@@ -66,7 +66,7 @@ class ForcedFailoverRequestTest {
     @Test
     void shouldDeriveItsResultFromWhichNodeIsPrimary() {
         // Given
-        ForcedFailoverRequest running = order.running(new Epoch(4), report);
+        ForcedFailoverRequest running = request.running(new Epoch(4), report);
 
         // Then
         assertThat(running.ended(sealed("pg2")).state()).isEqualTo(State.DONE);
@@ -77,7 +77,7 @@ class ForcedFailoverRequestTest {
     @Test
     void shouldNotBeAnsweredTwice() {
         // Given
-        ForcedFailoverRequest running = order.running(new Epoch(4), report);
+        ForcedFailoverRequest running = request.running(new Epoch(4), report);
 
         // Then
         assertThatIllegalStateException()
@@ -93,26 +93,26 @@ class ForcedFailoverRequestTest {
     void shouldEndOnlyWhileItRuns() {
         // Given
         ForcedFailoverRequest withdrawn =
-                order.running(new Epoch(4), report).withdrawn("pg3 is back");
+                request.running(new Epoch(4), report).withdrawn("pg3 is back");
 
         // Then
         assertThatIllegalStateException().isThrownBy(() -> withdrawn.ended(sealed("pg2")));
         assertThatIllegalStateException().isThrownBy(() -> withdrawn.withdrawn("again"));
-        assertThatIllegalStateException().isThrownBy(() -> order.withdrawn("pg3 is back"));
+        assertThatIllegalStateException().isThrownBy(() -> request.withdrawn("pg3 is back"));
     }
 
     @Test
     void shouldExpireIfNotStarted() {
         // Then
-        assertThat(order.expired(NOW.plusSeconds(60))).isFalse();
-        assertThat(order.expired(NOW.plusSeconds(61))).isTrue();
-        assertThat(order.running(new Epoch(4), report).expired(NOW.plusSeconds(61))).isFalse();
+        assertThat(request.expired(NOW.plusSeconds(60))).isFalse();
+        assertThat(request.expired(NOW.plusSeconds(61))).isTrue();
+        assertThat(request.running(new Epoch(4), report).expired(NOW.plusSeconds(61))).isFalse();
     }
 
     @Test
     void shouldSurviveAJsonRoundTrip() {
         // Given
-        ForcedFailoverRequest running = order.running(new Epoch(4), report);
+        ForcedFailoverRequest running = request.running(new Epoch(4), report);
 
         // When
         ForcedFailoverRequest read = Json.read(Json.write(running), ForcedFailoverRequest.class);

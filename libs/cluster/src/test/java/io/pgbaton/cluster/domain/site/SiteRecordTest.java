@@ -50,7 +50,7 @@ class SiteRecordTest {
     void shouldKeepItsOtherFieldsWhenOneChanges() {
         // Given
         Map<String, String> witnesses = Map.of("a1", "100");
-        Map<String, Rejoin.How> astray = Map.of("a2", Rejoin.How.REWOUND);
+        Map<String, Rejoin.How> diverged = Map.of("a2", Rejoin.How.REWOUND);
 
         // When
         SiteRecord record =
@@ -58,10 +58,10 @@ class SiteRecordTest {
                         .witnessedBy(witnesses)
                         .withBranchPoint(List.of("a2"), FIRST)
                         .replaced(new Epoch(2))
-                        .withAstray(astray);
+                        .withAstray(diverged);
 
         // Then
         assertThat(record)
-                .isEqualTo(new SiteRecord(new Epoch(2), witnesses, Map.of("a2", FIRST), astray));
+                .isEqualTo(new SiteRecord(new Epoch(2), witnesses, Map.of("a2", FIRST), diverged));
     }
 }

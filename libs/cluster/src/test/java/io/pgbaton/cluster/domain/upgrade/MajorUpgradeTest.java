@@ -10,22 +10,22 @@ import org.junit.jupiter.api.Test;
 
 class MajorUpgradeTest {
 
-    private final MajorUpgrade order =
+    private final MajorUpgrade upgrade =
             MajorUpgrade.request("id", "ann", Instant.EPOCH, 17, 18, "", "pg2-18", "pg1")
                     .withState(State.BUILDING, "pg2-18 copies pg2");
 
     @Test
     void shouldReportTheActiveSideAndTheNextStep() {
         // Given
-        MajorUpgrade moved = order.withSidesSwitched("", Lsn.ZERO, "moved by ann");
+        MajorUpgrade moved = upgrade.withSidesSwitched("", Lsn.ZERO, "moved by ann");
 
         // Then
-        assertThat(order.describe())
+        assertThat(upgrade.describe())
                 .isEqualTo(
                         "PostgreSQL 17 is active, and the servers for 18 are being created; pg2-18 copies pg2");
-        assertThat(order.withState(State.FOLLOWING, null).describe())
+        assertThat(upgrade.withState(State.FOLLOWING, null).describe())
                 .endsWith("switchover to activate the new version");
-        assertThat(order.withState(State.ASKED, null).describe())
+        assertThat(upgrade.withState(State.ASKED, null).describe())
                 .isEqualTo("a switch to PostgreSQL 18 has been requested");
         assertThat(moved.describe())
                 .isEqualTo(
@@ -42,34 +42,34 @@ class MajorUpgradeTest {
     @Test
     void shouldPinThePrimaryWhileTheOtherSideReplicatesFromIt() {
         // Given
-        MajorUpgrade moved = order.withSidesSwitched("", Lsn.ZERO, "moved");
+        MajorUpgrade moved = upgrade.withSidesSwitched("", Lsn.ZERO, "moved");
 
         // Then
-        assertThat(order.switchoverBlocker())
+        assertThat(upgrade.switchoverBlocker())
                 .hasValueSatisfying(why -> assertThat(why).endsWith("cancel"));
         assertThat(moved.switchoverBlocker())
                 .hasValueSatisfying(why -> assertThat(why).endsWith("finish"));
-        assertThat(order.withState(State.LOST, null).switchoverBlocker()).isEmpty();
+        assertThat(upgrade.withState(State.LOST, null).switchoverBlocker()).isEmpty();
     }
 
     @Test
     void shouldStartOverIfThePrimaryIsLostBeforeTheFirstSwitchAndLoseTheSwitchbackAfter() {
         // Given
-        MajorUpgrade moved = order.withSidesSwitched("", Lsn.ZERO, "moved");
+        MajorUpgrade moved = upgrade.withSidesSwitched("", Lsn.ZERO, "moved");
 
         // Then
-        assertThat(order.withInactiveSideLost("pg1 is dead").state()).isEqualTo(State.REMOVING);
-        assertThat(order.withInactiveSideLost("pg1 is dead").hasEnded()).isFalse();
+        assertThat(upgrade.withInactiveSideLost("pg1 is dead").state()).isEqualTo(State.REMOVING);
+        assertThat(upgrade.withInactiveSideLost("pg1 is dead").hasEnded()).isFalse();
         assertThat(moved.withInactiveSideLost("pg1 is dead").state()).isEqualTo(State.LOST);
     }
 
     @Test
     void shouldReportWhoAcceptedWhichDifferences() {
         // When
-        MajorUpgrade wanted = order.withSwitchRequested("bob", List.of("index a", "index b"));
+        MajorUpgrade wanted = upgrade.withSwitchRequested("bob", List.of("index a", "index b"));
 
         // Then
-        assertThat(order.requesterDescription()).isEqualTo("ann");
+        assertThat(upgrade.requesterDescription()).isEqualTo("ann");
         assertThat(wanted.state()).isEqualTo(State.ASKED);
         assertThat(wanted.switchReason())
                 .isEqualTo("requested by bob, who accepted these differences: index a, index b");
