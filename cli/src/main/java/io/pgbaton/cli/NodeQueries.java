@@ -101,7 +101,8 @@ public final class NodeQueries {
     public static UpgradeSurvey runUpgradePrechecks(ClusterSpec spec, String primary) {
         return answered(
                 primary,
-                dialer -> UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), CATALOG_TIMEOUT));
+                dialer ->
+                        UpgradeSurvey.of(dialer, spec, spec.nodeOrThrow(primary), CATALOG_TIMEOUT));
     }
 
     /**

@@ -208,7 +208,8 @@ public final class Lab implements AutoCloseable {
         } finally {
             Priority.USUAL.take();
         }
-        Await.until("the killed processes to exit on " + host, EXIT_TIMEOUT, () -> !group.populated());
+        Await.until(
+                "the killed processes to exit on " + host, EXIT_TIMEOUT, () -> !group.populated());
     }
 
     /** Freezes a host: its processes are suspended, and its connections stay open. */

@@ -288,7 +288,8 @@ final class LabStart {
             words =
                     String.join(
                             "\n",
-                            lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
+                            lines.subList(
+                                    Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
         } catch (IOException e) {
             words = "(its log cannot be read: " + e.getMessage() + ")";
         }

@@ -71,9 +71,7 @@ public record SmallDisk(Path folder) {
      */
     public void fill(long left) {
         Await.until(
-                "the disk of " + folder.getFileName() + " to be full",
-                TIMEOUT,
-                () -> filled(left));
+                "the disk of " + folder.getFileName() + " to be full", TIMEOUT, () -> filled(left));
     }
 
     private boolean filled(long left) {

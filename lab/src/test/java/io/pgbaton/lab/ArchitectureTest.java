@@ -47,8 +47,10 @@ class ArchitectureTest {
 
         @Override
         public Set<Location> get(Class<?> test) {
-            try (Stream<Path> directories = Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
-                return directories.map(directory -> directory.resolve("target/classes"))
+            try (Stream<Path> directories =
+                    Files.walk(Path.of("..").toAbsolutePath().normalize(), 2)) {
+                return directories
+                        .map(directory -> directory.resolve("target/classes"))
                         .filter(Files::isDirectory)
                         .map(Location::of)
                         .collect(Collectors.toSet());

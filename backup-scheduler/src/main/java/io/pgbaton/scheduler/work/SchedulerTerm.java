@@ -41,7 +41,8 @@ final class SchedulerTerm implements Runnable {
     private final NewRepositoryLocation newLocation;
     private final Map<RunKind, Job> jobs = new EnumMap<>(RunKind.class);
 
-    SchedulerTerm(BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard leaderGuard) {
+    SchedulerTerm(
+            BackupContext context, Supplier<Optional<ClusterView>> view, LeaderGuard leaderGuard) {
         this.context = context;
         this.view = view;
 
@@ -92,7 +93,8 @@ final class SchedulerTerm implements Runnable {
         for (RunKind kind :
                 now.hasRemotePrimary() ? List.of(RunKind.DRILL) : List.of(RunKind.values())) {
             boolean bare =
-                    kind == RunKind.BACKUP && newLocation.needsFirstBackup(backup, now.majorUpgrade());
+                    kind == RunKind.BACKUP
+                            && newLocation.needsFirstBackup(backup, now.majorUpgrade());
             // The cache only tells whether there is work; the work itself starts from etcd's data.
             RunPlan cached = runs.plan(mirror.viewIfCurrent(), kind, backup, bare);
             if (!(cached.next(context.clock().instant()) instanceof RunPlan.Step.Idle)) {

@@ -61,9 +61,7 @@ final class WalVerifier {
             this.first = first;
             this.size =
                     Math.clamp(
-                            bytesPerSecond * BATCH.toSeconds() / names.segmentSize(),
-                            1,
-                            MAX_BATCH);
+                            bytesPerSecond * BATCH.toSeconds() / names.segmentSize(), 1, MAX_BATCH);
         }
 
         /** Considers a file of the listing. */

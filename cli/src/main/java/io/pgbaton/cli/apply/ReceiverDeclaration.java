@@ -38,7 +38,9 @@ final class ReceiverDeclaration {
                             + " set spec.clusters in the file instead");
         }
         try (Store store = root.store()) {
-            report(file.spec().name(), dryRun ? file.preview(store) : stored(file, store, requester));
+            report(
+                    file.spec().name(),
+                    dryRun ? file.preview(store) : stored(file, store, requester));
             return 0;
         }
     }

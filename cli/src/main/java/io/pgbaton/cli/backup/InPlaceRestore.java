@@ -57,7 +57,11 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
                                     NodeQueries.archiver(
                                             spec,
                                             topology.map(Topology::primary)
-                                                    .filter(node -> !parameters.gone().contains(node))))
+                                                    .filter(
+                                                            node ->
+                                                                    !parameters
+                                                                            .gone()
+                                                                            .contains(node))))
                             .planInPlace();
             planned =
                     planned.withPlan(
@@ -82,7 +86,10 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
         }
         Restoration ended =
                 restores.run(
-                        planned, parameters.requester(), new Progress(root)::printStep, root.external()::sleep);
+                        planned,
+                        parameters.requester(),
+                        new Progress(root)::printStep,
+                        root.external()::sleep);
         return end(ended);
     }
 
@@ -101,7 +108,8 @@ record InPlaceRestore(Pgbaton root, Store store, String cluster, TypedConfirmati
     int allow(Requester requester, Set<String> gone, boolean discard) {
         confirmation.require(root, cluster);
         return changed(
-                restores().allow(requester, gone, discard), "the restore continues with these options");
+                restores().allow(requester, gone, discard),
+                "the restore continues with these options");
     }
 
     private RestoreRequests restores() {

@@ -51,7 +51,8 @@ record RestoreChoices(Pgbaton root, Store store, String cluster) {
         }
         root.out().println("you can restore to any time since " + Times.since(oldest.get(), now));
         walMissingAlert()
-                .ifPresent(why -> root.out().println("except for a gap in the WAL archive: " + why));
+                .ifPresent(
+                        why -> root.out().println("except for a gap in the WAL archive: " + why));
         DeclaredBackup.beforeLastUpgrade(store, cluster)
                 .flatMap(left -> oldest(BackupTool.of(left.backup()).list()))
                 .ifPresent(

@@ -119,7 +119,8 @@ final class FailoverOutput {
                 }
                 tell("was refused, and nothing was changed", request);
             }
-            case READOPTED -> tell("was aborted, and the old primary accepts writes again", request);
+            case READOPTED ->
+                    tell("was aborted, and the old primary accepts writes again", request);
             case WITHDRAWN ->
                     tell(
                             "was not executed, and the recovery in progress continues without it",
@@ -135,6 +136,11 @@ final class FailoverOutput {
     private void tell(String what, ForcedFailoverRequest request) {
         root.err()
                 .println(
-                        "pgbaton: the failover of " + cluster + " " + what + ": " + request.answer());
+                        "pgbaton: the failover of "
+                                + cluster
+                                + " "
+                                + what
+                                + ": "
+                                + request.answer());
     }
 }

@@ -164,7 +164,8 @@ final class KeysRestoreCommand implements Callable<Integer> {
                         root.external().clock().instant(),
                         "saved=" + keys.saved());
         List<Change<?>> changes =
-                new ArrayList<>(new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, requester));
+                new ArrayList<>(
+                        new AuditLog(store, AuditLog.GLOBAL).changesToAdd(restore, requester));
         Map<String, JsonNode> missing = new TreeMap<>(keys.audit());
         SavedKeys.auditKeys(store).forEach(entry -> missing.remove(entry.path()));
         missing.forEach(

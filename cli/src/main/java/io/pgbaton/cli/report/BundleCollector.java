@@ -55,7 +55,9 @@ final class BundleCollector {
         List<StoreMember> members = List.of();
         try (Store store = root.store()) {
             Collection<String> names =
-                    root.namedCluster() == null ? root.clusters(store) : List.of(root.cluster(store));
+                    root.namedCluster() == null
+                            ? root.clusters(store)
+                            : List.of(root.cluster(store));
             names.forEach(name -> addCluster(store, name));
             members = store.members();
         } catch (StoreUnavailable e) {

@@ -26,7 +26,8 @@ final class MeasureOutput implements Measurement.Listener {
     @Override
     public void onWritersStarted(String table, String primary) {
         if (!root.json()) {
-            root.out().println("cluster %s: writing to %s on %s".formatted(cluster, table, primary));
+            root.out()
+                    .println("cluster %s: writing to %s on %s".formatted(cluster, table, primary));
         }
     }
 

@@ -178,7 +178,8 @@ final class StartCommand extends ClusterCommand {
                         where,
                         finding.what(),
                         String.join(
-                                ", ", finding.names().subList(0, Math.min(MAX_SHOWN, MAX_SHOWN + more))),
+                                ", ",
+                                finding.names().subList(0, Math.min(MAX_SHOWN, MAX_SHOWN + more))),
                         more > 0 ? " and " + more + " more (--json lists all)" : "",
                         finding.advice());
     }

@@ -57,7 +57,9 @@ final class UpgradeOutput {
             root.printJson(upgrade);
         } else {
             (good ? root.out() : root.err())
-                    .println((good ? "cluster " + cluster + ": " : "pgbaton: ") + upgrade.describe());
+                    .println(
+                            (good ? "cluster " + cluster + ": " : "pgbaton: ")
+                                    + upgrade.describe());
         }
         return good ? 0 : 1;
     }

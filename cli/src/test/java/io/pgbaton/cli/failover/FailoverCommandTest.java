@@ -227,7 +227,8 @@ class FailoverCommandTest {
                         answer(
                                 request -> {
                                     if (request.dryRun()) {
-                                        return request.endedWithoutChange(State.CHECKED, null, found);
+                                        return request.endedWithoutChange(
+                                                State.CHECKED, null, found);
                                     }
                                     return request.waiting()
                                             ? request.running(new Epoch(4), found)

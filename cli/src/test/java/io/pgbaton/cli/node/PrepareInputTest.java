@@ -156,7 +156,8 @@ class PrepareInputTest {
     void shouldNotMistakeAnotherProcessForTheServer() throws IOException {
         // Given
         Files.writeString(directory.resolve("PG_VERSION"), "17\n");
-        Files.writeString(directory.resolve("postmaster.pid"), ProcessHandle.current().pid() + "\n");
+        Files.writeString(
+                directory.resolve("postmaster.pid"), ProcessHandle.current().pid() + "\n");
 
         // When, Then
         assertThat(prepare("pg2", directory)).isZero();

@@ -63,8 +63,8 @@ final class FindingsWatch {
      * Checks a cluster that has no recovery in progress, unless the last check was very recent.
      *
      * @param following the standbys that stream from the primary
-     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
-     *     alert covers them
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because
+     *     another alert covers them
      */
     void check(
             Topology topology,

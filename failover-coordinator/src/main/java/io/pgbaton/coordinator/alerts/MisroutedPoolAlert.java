@@ -43,7 +43,8 @@ public final class MisroutedPoolAlert {
      * @param store returns the view of etcd to read from
      * @param nanoTime a monotonic clock
      */
-    public MisroutedPoolAlert(Supplier<Store> store, RecoveryContext context, LongSupplier nanoTime) {
+    public MisroutedPoolAlert(
+            Supplier<Store> store, RecoveryContext context, LongSupplier nanoTime) {
         this.store = store;
         this.context = context;
         this.timers = new Timers(nanoTime);

@@ -62,7 +62,8 @@ final class ObsoleteAlerts {
     }
 
     private boolean isAboutSomethingRemoved(FiringAlert alert) {
-        if (AlertKind.anyMatches(STANDBY_ALERTS, alert) || AlertKind.anyMatches(NODE_ALERTS, alert)) {
+        if (AlertKind.anyMatches(STANDBY_ALERTS, alert)
+                || AlertKind.anyMatches(NODE_ALERTS, alert)) {
             return context.spec().node(alert.subject()).isEmpty();
         }
         return context.spec().backup() == null && AlertKind.Page.BACKUPS.describes(alert);

@@ -41,7 +41,10 @@ public final class OutdatedEtcdHandler {
      * @param nanoTime a monotonic clock
      */
     public OutdatedEtcdHandler(
-            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            Refusals refusals,
+            LongSupplier nanoTime) {
         this.context = context;
         this.journalStore = journalStore;
         this.refusals = refusals;
@@ -100,7 +103,8 @@ public final class OutdatedEtcdHandler {
     private Map<String, String> against(Evidence evidence) {
         Promise newest = newest();
         Map<String, String> against = new TreeMap<>();
-        journalStore.requests()
+        journalStore
+                .requests()
                 .staleCopyFlag()
                 .ifPresent(
                         back ->

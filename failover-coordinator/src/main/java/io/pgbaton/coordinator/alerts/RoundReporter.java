@@ -39,7 +39,8 @@ public final class RoundReporter implements AutoCloseable {
         this.recorder = new VerdictRecorder(context, journalStore, nanoTime);
         this.suspicion = new SuspicionWriter(context, journalStore.copyForOtherThread(), lease);
         this.findings = new FindingsWatch(decider, context, journalStore, AlertClock.of(nanoTime));
-        this.forecastWriter = new FailureForecastWriter(context, journalStore, findings::parts, nanoTime);
+        this.forecastWriter =
+                new FailureForecastWriter(context, journalStore, findings::parts, nanoTime);
     }
 
     /** Publishes and stores a verdict on the primary, and updates the suspicion. */
@@ -53,8 +54,8 @@ public final class RoundReporter implements AutoCloseable {
      * Raises alerts for differences between the cluster's state and the cluster file.
      *
      * @param following the standbys that stream from the primary
-     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
-     *     alert covers them
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because
+     *     another alert covers them
      */
     public void alertOnFindings(
             Topology topology,

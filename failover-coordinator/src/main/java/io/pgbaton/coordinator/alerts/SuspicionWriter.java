@@ -90,7 +90,11 @@ final class SuspicionWriter implements AutoCloseable {
     }
 
     private void put(@Nullable Suspicion suspicion) {
-        write(() -> journalStore.notices().writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
+        write(
+                () ->
+                        journalStore
+                                .notices()
+                                .writeSuspicion(suspicion, suspicion == null ? 0 : lease.id()));
     }
 
     private void write(Runnable work) {

@@ -40,7 +40,10 @@ public final class UnconfirmedDeath {
      * @param nanoTime a monotonic clock
      */
     public UnconfirmedDeath(
-            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            Refusals refusals,
+            LongSupplier nanoTime) {
         this.context = context;
         this.journalStore = journalStore;
         this.refusals = refusals;

@@ -85,7 +85,8 @@ public final class Refusals {
 
     private void store(Epoch epoch, Veto veto, String reason, Map<String, String> nodes) {
         storedAt = context.clock().instant();
-        journalStore.notices()
+        journalStore
+                .notices()
                 .refusal(new Refusal(epoch, veto.label(), reason, new TreeMap<>(nodes), storedAt));
     }
 
@@ -139,7 +140,8 @@ public final class Refusals {
      * has the given veto.
      */
     private void resolve(@Nullable Veto except) {
-        journalStore.notices()
+        journalStore
+                .notices()
                 .refusal()
                 .map(Refusal::veto)
                 .filter(label -> except == null || !label.equals(except.label()))
@@ -156,7 +158,8 @@ public final class Refusals {
 
     /** Returns the veto of the stored refusal, if it is one that raises an alert immediately. */
     private Optional<Veto> storedAlertingVeto() {
-        return journalStore.notices()
+        return journalStore
+                .notices()
                 .refusal()
                 .flatMap(
                         refusal ->

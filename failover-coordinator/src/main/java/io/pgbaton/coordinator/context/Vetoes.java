@@ -109,7 +109,8 @@ public final class Vetoes {
      */
     public boolean wouldAllowFailover(
             Topology topology, Judgement judgement, Evidence evidence, Duration failingFor) {
-        return Quorum.rules(topology, journalStore.epochs()).stream().allMatch(QuorumRule::synchronous)
+        return Quorum.rules(topology, journalStore.epochs()).stream()
+                        .allMatch(QuorumRule::synchronous)
                 && firstVeto(topology, judgement, evidence).isEmpty()
                 && delay(topology, judgement, evidence, failingFor).isEmpty()
                 && fleet.exceeded(failover(topology, judgement)).isEmpty();
@@ -202,7 +203,11 @@ public final class Vetoes {
      * healthy.
      */
     public void releaseFleetHold() {
-        if (journalStore.requests().hold().filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET).isPresent()) {
+        if (journalStore
+                .requests()
+                .hold()
+                .filter(h -> h.kind() == Hold.Kind.FLEET_BUDGET)
+                .isPresent()) {
             journalStore.requests().hold(null);
         }
     }
@@ -210,7 +215,10 @@ public final class Vetoes {
     private Objection advised(Topology topology, Evidence evidence) {
         Advice advice =
                 Advice.of(
-                        context.spec(), topology, Quorum.rules(topology, journalStore.epochs()), evidence);
+                        context.spec(),
+                        topology,
+                        Quorum.rules(topology, journalStore.epochs()),
+                        evidence);
         String mode = context.spec().failover().mode().name().toLowerCase(Locale.ROOT);
         return new Objection(
                 Veto.NOT_AUTOMATIC,

@@ -48,7 +48,10 @@ final class BrokenStorage {
      * @param nanoTime a monotonic clock
      */
     BrokenStorage(
-            RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime, Executor background) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            LongSupplier nanoTime,
+            Executor background) {
         this.context = context;
         this.journalStore = journalStore;
         this.timers = new Timers(nanoTime);
@@ -76,7 +79,8 @@ final class BrokenStorage {
                 background.execute(() -> test(topology, voter, error, result));
             }
         }
-        return Quorum.hasEnoughRevoked(Quorum.rules(topology, journalStore.epochs()), Set.copyOf(result));
+        return Quorum.hasEnoughRevoked(
+                Quorum.rules(topology, journalStore.epochs()), Set.copyOf(result));
     }
 
     /**

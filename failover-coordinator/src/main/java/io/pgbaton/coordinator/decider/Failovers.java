@@ -52,7 +52,8 @@ final class Failovers {
         this.fleet = fleet;
         this.refusals = refusals;
         this.stuck = new StuckPrimary(context, journalStore, refusals, nanoTime);
-        this.storage = new BrokenStorage(context, journalStore, nanoTime, Thread::startVirtualThread);
+        this.storage =
+                new BrokenStorage(context, journalStore, nanoTime, Thread::startVirtualThread);
         this.unconfirmed = new UnconfirmedDeath(context, journalStore, refusals, nanoTime);
         this.timers = new Timers(nanoTime);
         this.vetoes = new Vetoes(context, journalStore, fleet, dataLoss);

@@ -48,7 +48,11 @@ final class OutcomeHandler {
     /**
      * @param nanoTime a monotonic clock
      */
-    OutcomeHandler(JournalStore journalStore, RoundReporter reporter, Refusals refusals, LongSupplier nanoTime) {
+    OutcomeHandler(
+            JournalStore journalStore,
+            RoundReporter reporter,
+            Refusals refusals,
+            LongSupplier nanoTime) {
         this.journalStore = journalStore;
         this.reporter = reporter;
         this.refusals = refusals;
@@ -84,7 +88,10 @@ final class OutcomeHandler {
                     promoting = phase;
                 }
                 refusals.report(
-                        journalStore.openJournal().map(Journal::epoch).orElse(epoch), veto, reason, nodes);
+                        journalStore.openJournal().map(Journal::epoch).orElse(epoch),
+                        veto,
+                        reason,
+                        nodes);
             }
         }
     }

@@ -64,7 +64,10 @@ final class StreamingEngine implements ActiveSiteEngine {
     private boolean calm;
 
     StreamingEngine(
-            DeciderContext decider, RecoveryContext context, JournalStore journalStore, Lease lease) {
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore journalStore,
+            Lease lease) {
         LongSupplier nanoTime = System::nanoTime;
         Refusals refusals = new Refusals(context, journalStore);
         RecoveryContext checking = context.withDialer(decider.dialer());
@@ -80,7 +83,8 @@ final class StreamingEngine implements ActiveSiteEngine {
         this.upgrades = new MajorUpgrades(decider, context, journalStore, pauses, nanoTime);
         this.outdatedEtcd = new OutdatedEtcdHandler(context, journalStore, refusals, nanoTime);
         this.requests =
-                new OperatorRequests(decider, context, journalStore, pauses, readiness, refusals, nanoTime);
+                new OperatorRequests(
+                        decider, context, journalStore, pauses, readiness, refusals, nanoTime);
         this.failovers = new Failovers(context, journalStore, decider.fleet(), refusals, nanoTime);
         this.maintenance = new ClusterMaintenance(decider, context, journalStore, readiness);
         this.outcomes = new OutcomeHandler(journalStore, reporter, refusals, nanoTime);
@@ -206,7 +210,9 @@ final class StreamingEngine implements ActiveSiteEngine {
                         ? new Switchover(context, journalStore, pauses).resume(open)
                         : failovers.recovery(round.topology()).resume(open);
         ended(round, diagnosis.withDiagnosis(open, outcome));
-        journalStore.openJournal().ifPresent(still -> maintenance.restartNodesForSeal(still, round.topology()));
+        journalStore
+                .openJournal()
+                .ifPresent(still -> maintenance.restartNodesForSeal(still, round.topology()));
     }
 
     private void replace(Round round) {
@@ -266,7 +272,9 @@ final class StreamingEngine implements ActiveSiteEngine {
                 .ifPresent(
                         outcome ->
                                 outcomes.handle(
-                                        primary, outcome, journalStore.highestPossiblePromise().epoch()));
+                                        primary,
+                                        outcome,
+                                        journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 
@@ -278,12 +286,17 @@ final class StreamingEngine implements ActiveSiteEngine {
         if (!outdatedEtcd.isOutdated(evidence)) {
             return false;
         }
-        journalStore.topology().ifPresent(topology -> requests.refuse(topology, outdatedEtcd.reason()));
-        outdatedEtcd.refuseOrRecover(evidence)
+        journalStore
+                .topology()
+                .ifPresent(topology -> requests.refuse(topology, outdatedEtcd.reason()));
+        outdatedEtcd
+                .refuseOrRecover(evidence)
                 .ifPresent(
                         outcome ->
                                 outcomes.handle(
-                                        primary, outcome, journalStore.highestPossiblePromise().epoch()));
+                                        primary,
+                                        outcome,
+                                        journalStore.highestPossiblePromise().epoch()));
         return true;
     }
 

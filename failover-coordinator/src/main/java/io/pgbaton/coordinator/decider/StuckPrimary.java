@@ -44,7 +44,10 @@ final class StuckPrimary {
      * @param nanoTime a monotonic clock
      */
     StuckPrimary(
-            RecoveryContext context, JournalStore journalStore, Refusals refusals, LongSupplier nanoTime) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            Refusals refusals,
+            LongSupplier nanoTime) {
         this.context = context;
         this.journalStore = journalStore;
         this.refusals = refusals;
@@ -109,7 +112,8 @@ final class StuckPrimary {
     private void redial(Topology topology) {
         redialed = topology.epoch();
         redialing = new Redialing.Underway();
-        Redial redial = new Redial(context.access(new Promise(topology.epoch(), journalStore.token())));
+        Redial redial =
+                new Redial(context.access(new Promise(topology.epoch(), journalStore.token())));
         Set<String> took = new ConcurrentSkipListSet<>();
         Map<String, String> against = new ConcurrentSkipListMap<>();
         List<Thread> threads = new ArrayList<>();

@@ -99,7 +99,8 @@ final class Term implements Runnable {
         this.alerts =
                 new AlertBoard(
                         decider.store(), decider.cluster(), leaderGuard, decider.events()::publish);
-        this.journalStore = new JournalStore(decider.store(), decider.cluster(), leaderGuard, guard);
+        this.journalStore =
+                new JournalStore(decider.store(), decider.cluster(), leaderGuard, guard);
         this.routes = identities.routes(journalStore.token(), System::nanoTime);
         this.migrations =
                 new Migrations(
@@ -121,7 +122,8 @@ final class Term implements Runnable {
     }
 
     private void runTerm(Runnable advance) {
-        LOG.infof("decider term began cluster=%s token=%d", decider.cluster(), journalStore.token());
+        LOG.infof(
+                "decider term began cluster=%s token=%d", decider.cluster(), journalStore.token());
         NodePods pods = decider.pods();
         PodLabeler podLabeler = pods == null ? null : new PodLabeler(decider, pods, alerts);
         try {
@@ -141,7 +143,9 @@ final class Term implements Runnable {
             alerts.close();
             warm.close();
             lease.close();
-            LOG.infof("decider term ended cluster=%s token=%d", decider.cluster(), journalStore.token());
+            LOG.infof(
+                    "decider term ended cluster=%s token=%d",
+                    decider.cluster(), journalStore.token());
         }
     }
 
@@ -164,7 +168,8 @@ final class Term implements Runnable {
                 } finally {
                     decider.evidence()
                             .setActivity(
-                                    activity(), journalStore.topology().map(Topology::primary).orElse(""));
+                                    activity(),
+                                    journalStore.topology().map(Topology::primary).orElse(""));
                 }
                 long known = news;
                 news = decider.evidence().await(known, tick());
@@ -374,7 +379,8 @@ final class Term implements Runnable {
     }
 
     private Engine streaming(RecoveryContext context) {
-        Supplier<ActiveSiteEngine> home = () -> new StreamingEngine(decider, context, journalStore, lease);
+        Supplier<ActiveSiteEngine> home =
+                () -> new StreamingEngine(decider, context, journalStore, lease);
         if (context.spec().sites() != null) {
             return new SiteEngine(decider, context, journalStore, home);
         }

@@ -88,7 +88,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
 
     private Optional<Doubt> doubt(List<Promotion> promotions, List<Revoked> logs) {
         for (Revoked revoked : logs) {
-            if (logs.stream().anyMatch(other -> other.position().compareTo(revoked.position()) > 0)) {
+            if (logs.stream()
+                    .anyMatch(other -> other.position().compareTo(revoked.position()) > 0)) {
                 continue;
             }
             for (Promotion promotion : promotions.reversed()) {
@@ -167,7 +168,8 @@ public record Branches(ClusterSpec spec, Topology topology, Collection<EpochReco
                                 .anyMatch(
                                         revoked ->
                                                 mayHaveAcknowledged(revoked, promotion)
-                                                        && wasCompared(revoked, promotion, promotions));
+                                                        && wasCompared(
+                                                                revoked, promotion, promotions));
         return descendant
                 && promotions.size() == counting().size()
                 && promotions.stream()

@@ -14,7 +14,8 @@ public final class DisturbanceWait {
     public static final Duration LIMIT = Duration.ofSeconds(10);
 
     /** The reason for refusing a request that {@linkplain #wasOvertaken was overtaken}. */
-    public static final String FAILOVER_MEANWHILE = "a failover took place while the request was waiting";
+    public static final String FAILOVER_MEANWHILE =
+            "a failover took place while the request was waiting";
 
     private final Timers timers;
     private String request = "";

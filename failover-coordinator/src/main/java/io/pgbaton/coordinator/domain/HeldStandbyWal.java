@@ -56,7 +56,8 @@ public record HeldStandbyWal(WalPosition replayed, @Nullable Lsn received, int c
                 || fork(history).filter(fork -> !fork.atLeast(replayed.end())).isPresent()) {
             return Replayed.DIVERGED;
         }
-        boolean knownTimeline = !replayed.unmarkedPromotion() || (unmarked && beforeAdoption(history));
+        boolean knownTimeline =
+                !replayed.unmarkedPromotion() || (unmarked && beforeAdoption(history));
         return (strict ? history.containsPrefix(replayed) : knownTimeline)
                 ? Replayed.ON_LINE
                 : Replayed.UNPROVEN;

@@ -32,7 +32,9 @@ public record Lineage(WalHistory shared, @Nullable WalHistory own) {
 
     /** Returns the part of the primary's WAL history that a node's WAL is compared with. */
     public WalHistory line(WalPosition position) {
-        return own != null && position.history().timeline() == own.history().timeline() ? own : shared;
+        return own != null && position.history().timeline() == own.history().timeline()
+                ? own
+                : shared;
     }
 
     @Override

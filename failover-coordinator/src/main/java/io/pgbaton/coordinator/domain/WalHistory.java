@@ -36,7 +36,8 @@ public record WalHistory(List<Marker> markers, TimelineHistory history, Lsn end)
      * distinguishes these cases, so the node is rebuilt.
      */
     public boolean containsPrefix(WalPosition position) {
-        return new WalPosition(markerAt(position.end()), position.history(), position.end()).equals(position)
+        return new WalPosition(markerAt(position.end()), position.history(), position.end())
+                        .equals(position)
                 && position.isPrefixOf(new WalPosition(position.marker(), history, end), end);
     }
 

@@ -109,7 +109,8 @@ final class IdentityRecords {
      *
      * @param knownServers the recorded identities on which the identification was based
      */
-    void record(KnownServers knownServers, ClusterSpec.Node node, IdentityResult.Identified result) {
+    void record(
+            KnownServers knownServers, ClusterSpec.Node node, IdentityResult.Identified result) {
         boolean written =
                 write(
                         snapshot -> {

@@ -84,7 +84,8 @@ public final class IdentityWatch implements AutoCloseable {
     public IdentityWatch(DeciderContext decider, LeaderGuard leaderGuard, LongSupplier nanoTime) {
         this.decider = decider;
         this.records =
-                new IdentityRecords(decider.store(), decider.cluster(), leaderGuard, decider.clock());
+                new IdentityRecords(
+                        decider.store(), decider.cluster(), leaderGuard, decider.clock());
         this.timers = new Timers(nanoTime);
     }
 

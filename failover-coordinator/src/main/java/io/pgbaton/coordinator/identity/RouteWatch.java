@@ -137,7 +137,9 @@ public final class RouteWatch implements AutoCloseable {
             retries.remove(pair);
         }
         timers.postpone(
-                pair, retries.computeIfAbsent(pair, _ -> new Backoff(FIRST_RETRY, ROUTINE_INTERVAL)).next());
+                pair,
+                retries.computeIfAbsent(pair, _ -> new Backoff(FIRST_RETRY, ROUTINE_INTERVAL))
+                        .next());
         try {
             String current = known.identities().address(pair.source(), pair.target());
             String route = route(pair, basis, current, context.spec());

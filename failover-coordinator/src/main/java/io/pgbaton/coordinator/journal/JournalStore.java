@@ -297,7 +297,8 @@ public final class JournalStore {
      * @param file the changes to the cluster file
      * @return the journal of the new epoch
      */
-    public Journal switchUpgradeSides(Topology topology, MajorUpgrade upgrade, List<Change<?>> file) {
+    public Journal switchUpgradeSides(
+            Topology topology, MajorUpgrade upgrade, List<Change<?>> file) {
         Journal opening =
                 Journal.begin(
                                 topology.epoch().next(),

@@ -95,7 +95,8 @@ final class PoolEndpoints {
         if (service == null) {
             return;
         }
-        if (!Objects.equals(excluding.get(service), exclude) || (exclude && timers.isDue(service))) {
+        if (!Objects.equals(excluding.get(service), exclude)
+                || (exclude && timers.isDue(service))) {
             // A request that fails may still have been applied.
             excluding.remove(service);
             pods.excludeWithdrawn(service, exclude);

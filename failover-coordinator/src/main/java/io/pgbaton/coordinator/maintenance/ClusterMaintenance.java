@@ -99,7 +99,8 @@ public final class ClusterMaintenance implements AutoCloseable {
 
     /** Restarts nodes that must rejoin as standbys before an open journal's epoch can be sealed. */
     public void restartNodesForSeal(Journal open, Topology sealed) {
-        restarts.restartVotersForSeal(open, sealed, journalStore.epochs(), decider.evidence().snapshot());
+        restarts.restartVotersForSeal(
+                open, sealed, journalStore.epochs(), decider.evidence().snapshot());
     }
 
     /**

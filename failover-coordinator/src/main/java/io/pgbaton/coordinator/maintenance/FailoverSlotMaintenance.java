@@ -113,7 +113,10 @@ final class FailoverSlotMaintenance {
 
     private void inBackground(NodeAccess access, String node, Change change) {
         background.retryInBackground(
-                "failover-slots-" + node, RETRY_INTERVAL, MAX_RETRY_INTERVAL, () -> applyIfFree(access, node, change));
+                "failover-slots-" + node,
+                RETRY_INTERVAL,
+                MAX_RETRY_INTERVAL,
+                () -> applyIfFree(access, node, change));
     }
 
     private static boolean applyIfFree(NodeAccess access, String node, Change change) {

@@ -71,7 +71,12 @@ final class HeldStandbys {
                 standby.repointed()
                         || (standby.end() == HeldStandbyWal.End.PAST_FORK
                                 && standby.operatorPaused());
-        found.put(node, new Found(epoch, standby, Deadline.after(settled ? RECHECK_INTERVAL : Duration.ZERO)));
+        found.put(
+                node,
+                new Found(
+                        epoch,
+                        standby,
+                        Deadline.after(settled ? RECHECK_INTERVAL : Duration.ZERO)));
         if (standby.replayed() != HeldStandbyWal.Replayed.DIVERGED) {
             act(epoch, node, standby);
         }

@@ -57,7 +57,10 @@ final class QuorumRuleMaintenance {
      * @param following the standbys that report that they follow through this epoch's slots
      */
     void advanceRuleChange(
-            JournalStore journalStore, Topology topology, Evidence evidence, Set<String> following) {
+            JournalStore journalStore,
+            Topology topology,
+            Evidence evidence,
+            Set<String> following) {
         NodeState primary = evidence.state(topology.primary()).orElse(null);
         if (primary == null || primary.inRecovery()) {
             return;
@@ -130,7 +133,8 @@ final class QuorumRuleMaintenance {
         try {
             Promise promise = new Promise(topology.epoch(), journalStore.token());
             boolean done =
-                    new RuleChange(context.access(promise), journalStore).changeTo(topology, next, why);
+                    new RuleChange(context.access(promise), journalStore)
+                            .changeTo(topology, next, why);
             LOG.infof("quorum rule %s rule=%s", done ? "applied" : "not confirmed", next);
             if (done) {
                 journalStore.topology().ifPresent(context::publishTopology);

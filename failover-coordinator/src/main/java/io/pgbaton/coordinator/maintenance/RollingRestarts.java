@@ -70,7 +70,8 @@ public final class RollingRestarts {
 
     private Lsn replayed = Lsn.ZERO;
 
-    public RollingRestarts(RecoveryContext context, JournalStore journalStore, NodeActivity activity) {
+    public RollingRestarts(
+            RecoveryContext context, JournalStore journalStore, NodeActivity activity) {
         this(
                 context,
                 journalStore,
@@ -144,7 +145,8 @@ public final class RollingRestarts {
                 .ifPresent(
                         why -> {
                             inPlace.release();
-                            journalStore.requests()
+                            journalStore
+                                    .requests()
                                     .restart()
                                     .filter(request -> !request.hasEnded())
                                     .ifPresent(
@@ -222,7 +224,11 @@ public final class RollingRestarts {
         }
         remaining
                 .run(request, stops, plan)
-                .ifPresent(check -> journalStore.requests().storeResult(planned(request, stops, check)));
+                .ifPresent(
+                        check ->
+                                journalStore
+                                        .requests()
+                                        .storeResult(planned(request, stops, check)));
     }
 
     private static RestartRequest planned(
@@ -274,7 +280,8 @@ public final class RollingRestarts {
                 unwell(judgement, plan)
                         .or(
                                 () ->
-                                        journalStore.requests()
+                                        journalStore
+                                                .requests()
                                                 .holdInForce(now())
                                                 .filter(_ -> stop.inPlace())
                                                 .map(Hold::describe));

@@ -114,7 +114,8 @@ public final class StreamingMaintenance implements AutoCloseable {
     }
 
     /** Fences every node other than the primary that accepts writes, whatever the verdict. */
-    public void fenceStrayPrimaries(JournalStore journalStore, Topology topology, Evidence evidence) {
+    public void fenceStrayPrimaries(
+            JournalStore journalStore, Topology topology, Evidence evidence) {
         Promise promise = new Promise(topology.epoch(), journalStore.token());
         for (ClusterSpec.Node node : context.spec().nodes()) {
             boolean stray =
@@ -123,7 +124,8 @@ public final class StreamingMaintenance implements AutoCloseable {
                                     .filter(s -> !s.inRecovery() && !s.readOnly())
                                     .isPresent();
             if (stray) {
-                tasks.runInBackground(node.name(), RETRY_INTERVAL, () -> fence(promise, node.name()));
+                tasks.runInBackground(
+                        node.name(), RETRY_INTERVAL, () -> fence(promise, node.name()));
             }
         }
     }
@@ -176,7 +178,11 @@ public final class StreamingMaintenance implements AutoCloseable {
                 SLOT_CHECK_INTERVAL,
                 () -> slots.maintain(context.access(promise), evidence));
         boolean upgrading =
-                journalStore.requests().majorUpgrade().filter(upgrade -> !upgrade.hasEnded()).isPresent();
+                journalStore
+                        .requests()
+                        .majorUpgrade()
+                        .filter(upgrade -> !upgrade.hasEnded())
+                        .isPresent();
         tasks.runInBackground(
                 "archive-slots",
                 ARCHIVE_SLOT_CHECK_INTERVAL,
@@ -206,7 +212,9 @@ public final class StreamingMaintenance implements AutoCloseable {
         tasks.runInBackground("pools", RETRY_INTERVAL, () -> pools.check(topology));
         if (readiness.due()) {
             tasks.runInBackground(
-                    "readiness", RETRY_INTERVAL, () -> readiness.check(promise, topology.primary()));
+                    "readiness",
+                    RETRY_INTERVAL,
+                    () -> readiness.check(promise, topology.primary()));
         }
         rejoinedNodes.checkForRejoins(journalStore, topology, following);
         failoverSlots.maintain(journalStore, evidence);

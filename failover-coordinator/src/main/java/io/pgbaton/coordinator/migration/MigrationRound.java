@@ -200,7 +200,8 @@ final class MigrationRound {
                 tryOnEach(
                         state.names(node -> node.up() && node.role() == Role.OTHER_STANDBY),
                         nodes::prepareForPatroni);
-        journalStore.migration()
+        journalStore
+                .migration()
                 .write(
                         next.inPhase(Migration.Phase.PAUSED)
                                 .withUsedEpoch(nextEpoch)
@@ -245,7 +246,8 @@ final class MigrationRound {
                                                 rule, found.timeline(), List.of(), List.of()),
                                         "migrated from Patroni by " + migration.author(),
                                         adopted ->
-                                                journalStore.migration()
+                                                journalStore
+                                                        .migration()
                                                         .adopt(
                                                                 next,
                                                                 adopted,
@@ -281,14 +283,17 @@ final class MigrationRound {
         Set<String> following =
                 StreamingStandbys.of(streaming.spec(), topology, decider.evidence().snapshot());
         RuleChange change =
-                new RuleChange(streaming.access(new Promise(topology.epoch(), journalStore.token())), journalStore);
+                new RuleChange(
+                        streaming.access(new Promise(topology.epoch(), journalStore.token())),
+                        journalStore);
         if (!following.containsAll(narrow.voters())
                 || !change.changeTo(
                         topology, narrow, "migration to Patroni by " + migration.author())) {
             report("waiting for " + String.join(", ", narrow.voters()) + " to catch up");
             return;
         }
-        journalStore.migration()
+        journalStore
+                .migration()
                 .release(
                         next,
                         keys.state().members().values().stream().map(PatroniMember::node).toList(),

@@ -96,7 +96,8 @@ public final class Migrations implements AutoCloseable {
             runRound(spec, migration);
         }
         // The cached cluster file lags behind the transaction that changes the engine.
-        return journalStore.migration()
+        return journalStore
+                .migration()
                 .current()
                 .map(Migration::phase)
                 .filter(

@@ -60,7 +60,8 @@ public final class ParameterMaintenance {
      */
     public void maintain(Promise promise) {
         finished.getAndSet(Optional.empty()).ifPresent(this::publish);
-        if (context.spec().parameters().isEmpty() && journalStore.notices().parameters().isEmpty()) {
+        if (context.spec().parameters().isEmpty()
+                && journalStore.notices().parameters().isEmpty()) {
             return;
         }
         long revision = views.get().map(ClusterView::revision).orElse(0L);
@@ -68,7 +69,8 @@ public final class ParameterMaintenance {
             return;
         }
         boolean onHold =
-                journalStore.requests()
+                journalStore
+                        .requests()
                         .holdInForce(context.clock().instant())
                         .filter(hold -> hold.kind() == Hold.Kind.OPERATOR)
                         .isPresent();

@@ -86,7 +86,10 @@ public final class PatroniEngine implements Engine {
     private String refused = "";
 
     public PatroniEngine(
-            DeciderContext decider, RecoveryContext context, JournalStore journalStore, Lease lease) {
+            DeciderContext decider,
+            RecoveryContext context,
+            JournalStore journalStore,
+            Lease lease) {
         this(decider, context, journalStore, lease, System::nanoTime);
     }
 
@@ -117,7 +120,8 @@ public final class PatroniEngine implements Engine {
                         new PatroniReadiness(context, api, nanoTime),
                         nanoTime);
         this.recovery = new PatroniRecovery(context, journalStore, patroni, proof);
-        this.switchovers = new PatroniSwitchovers(decider, context, journalStore, api, declared, nanoTime);
+        this.switchovers =
+                new PatroniSwitchovers(decider, context, journalStore, api, declared, nanoTime);
         this.unproven = new UnprovenLeaderAlert(context, nanoTime);
     }
 
@@ -264,7 +268,8 @@ public final class PatroniEngine implements Engine {
 
     private void begin(Topology topology, LeaderDeparture departure) {
         Journal planned =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .plan(
                                 departure.kind(),
                                 topology.primary(),

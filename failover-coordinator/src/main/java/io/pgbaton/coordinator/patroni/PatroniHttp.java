@@ -121,7 +121,8 @@ public final class PatroniHttp implements PatroniApi {
                 new String(response.body(), StandardCharsets.UTF_8)
                         .strip()
                         .replaceAll("\\p{Cntrl}+", " ");
-        String shown = output.length() > MAX_LENGTH ? output.substring(0, MAX_LENGTH) + "..." : output;
+        String shown =
+                output.length() > MAX_LENGTH ? output.substring(0, MAX_LENGTH) + "..." : output;
         return switch (response.statusCode()) {
             case 200, 202 -> new Answer.Taken();
             case 401 ->

@@ -78,7 +78,9 @@ public record PatroniPreflight(
      */
     boolean mayPassSoon(SwitchoverReport report, @Nullable String wanted) {
         return !report.failedChecks().isEmpty()
-                && report.failedChecks().stream().map(Check::name).noneMatch(PERMANENT_CHECKS::contains)
+                && report.failedChecks().stream()
+                        .map(Check::name)
+                        .noneMatch(PERMANENT_CHECKS::contains)
                 && (wanted == null || others().contains(wanted));
     }
 

@@ -52,7 +52,10 @@ public final class PatroniRecovery {
     private final WriteProof proof;
 
     public PatroniRecovery(
-            RecoveryContext context, JournalStore journalStore, PatroniFeed patroni, WriteProof proof) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            PatroniFeed patroni,
+            WriteProof proof) {
         this.context = context;
         this.journalStore = journalStore;
         this.patroni = patroni;
@@ -60,8 +63,7 @@ public final class PatroniRecovery {
     }
 
     /**
-     * Polls for a verified leader for at most {@code timeout}, and seals the epoch if there is
-     * one.
+     * Polls for a verified leader for at most {@code timeout}, and seals the epoch if there is one.
      *
      * @param settled whether to re-adopt the old primary if it is still the leader: it has not been
      *     judged failed, and no switchover is pending

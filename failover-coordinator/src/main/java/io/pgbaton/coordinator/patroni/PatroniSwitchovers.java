@@ -146,7 +146,8 @@ final class PatroniSwitchovers {
                 from, to, request.author());
         try (PoolPauses.PauseWatch pauseWatch = pauses.startWatching()) {
             Journal planned =
-                    journalStore.succession()
+                    journalStore
+                            .succession()
                             .plan(
                                     Journal.Kind.SWITCHOVER,
                                     from,
@@ -163,7 +164,8 @@ final class PatroniSwitchovers {
             }
             asked =
                     CompletableFuture.supplyAsync(
-                            () -> api.switchover(leader.api(), declared.api(), from, to), BACKGROUND);
+                            () -> api.switchover(leader.api(), declared.api(), from, to),
+                            BACKGROUND);
             asked.thenAccept(
                     answer ->
                             LOG.infof("Patroni's response to the switchover request: %s", answer));

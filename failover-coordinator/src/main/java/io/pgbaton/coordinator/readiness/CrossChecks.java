@@ -48,7 +48,8 @@ final class CrossChecks {
     private final RecentUsage usage;
     private final Supplier<List<PoolObserved>> pools;
 
-    CrossChecks(RecoveryContext context, LongSupplier nanoTime, Supplier<List<PoolObserved>> pools) {
+    CrossChecks(
+            RecoveryContext context, LongSupplier nanoTime, Supplier<List<PoolObserved>> pools) {
         this.spec = context.spec();
         this.dialer = context.dialer();
         this.routes = context.routes();
@@ -107,7 +108,8 @@ final class CrossChecks {
      * primary.
      *
      * @param nodes the nodes that have just responded
-     * @param fromScratch whether an operation waits for the result, so that nothing cached may be used
+     * @param fromScratch whether an operation waits for the result, so that nothing cached may be
+     *     used
      */
     Readiness findDifferences(Map<String, NodeProfile> nodes, String primary, boolean fromScratch) {
         NodeProfile profile = nodes.get(primary);

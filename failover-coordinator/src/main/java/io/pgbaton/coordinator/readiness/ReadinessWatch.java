@@ -171,7 +171,11 @@ public final class ReadinessWatch {
         this.reader = new FitnessReader(TIMEOUT);
         this.alert = Alert.ofCluster(context, AlertKind.NOT_READY);
         this.last =
-                new Found(Readiness.NO_PROBLEMS, ReplicationLogins.NONE, nanoTime.getAsLong(), Duration.ZERO);
+                new Found(
+                        Readiness.NO_PROBLEMS,
+                        ReplicationLogins.NONE,
+                        nanoTime.getAsLong(),
+                        Duration.ZERO);
     }
 
     private static boolean isFiring(DeciderContext decider) {
@@ -259,7 +263,8 @@ public final class ReadinessWatch {
                             tried.addAll(now.tried());
                         });
         ReplicationLogins logins =
-                crossChecks.testReplicationLogins(answering.keySet(), tested, primary, last.logins());
+                crossChecks.testReplicationLogins(
+                        answering.keySet(), tested, primary, last.logins());
         Readiness found =
                 logins.addTo(Readiness.of(spec, nodes, tried, context.clock().instant()), spec)
                         .and(crossChecks.findDifferences(answering, primary, awaited))

@@ -70,7 +70,8 @@ public final class Adoption {
      * later.
      */
     public Outcome adopt() {
-        AdoptionPlan plan = AdoptionSurvey.survey(context.spec(), context.dialer(), FIRST_SURVEY_TIMEOUT);
+        AdoptionPlan plan =
+                AdoptionSurvey.survey(context.spec(), context.dialer(), FIRST_SURVEY_TIMEOUT);
         return switch (plan) {
             case AdoptionPlan.Refused(String reason, Map<String, String> nodes) ->
                     new Outcome.Refused(Veto.NOT_ADOPTABLE, nodes);
@@ -112,7 +113,8 @@ public final class Adoption {
         }
         return adoptWithoutComparing(
                 feasible,
-                "restored to %s by %s".formatted(restoration.recoveryTarget().describe(), restoration.author()),
+                "restored to %s by %s"
+                        .formatted(restoration.recoveryTarget().describe(), restoration.author()),
                 topology -> journalStore.adoptAfterRestore(topology, restoration, without));
     }
 
@@ -150,7 +152,10 @@ public final class Adoption {
 
     private AdoptionPlan above(ClusterSpec nodes) {
         return AdoptionSurvey.surveyAboveEpoch(
-                journalStore.highestPossiblePromise().epoch(), nodes, context.dialer(), FIRST_SURVEY_TIMEOUT);
+                journalStore.highestPossiblePromise().epoch(),
+                nodes,
+                context.dialer(),
+                FIRST_SURVEY_TIMEOUT);
     }
 
     private static Outcome refused(AdoptionPlan plan) {

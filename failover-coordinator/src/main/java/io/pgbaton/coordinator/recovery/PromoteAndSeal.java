@@ -45,7 +45,10 @@ public final class PromoteAndSeal {
     private boolean resumed;
 
     public PromoteAndSeal(
-            RecoveryContext context, JournalStore journalStore, StepTimes times, NodeAccess access) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            StepTimes times,
+            NodeAccess access) {
         this.context = context;
         this.journalStore = journalStore;
         this.times = times;
@@ -316,7 +319,8 @@ public final class PromoteAndSeal {
                         timeline,
                         journal.kind().name().toLowerCase(Locale.ROOT) + ": " + journal.reason());
         Journal done = times.addTo(journal).withPhase(RecoveryPhase.DONE);
-        journalStore.seal(topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));
+        journalStore.seal(
+                topology, done, EpochRecord.Outcome.SEALED, Sealing.hold(context, journal));
         journalStore.markForReclone(topology.epoch(), followers.diverged());
         Instant sealed = context.clock().instant();
         Sealing.publish(context, topology, journal, times.millis(), followers.toRejoin(), sealed);

@@ -40,7 +40,10 @@ public final class Readoption {
     private final NodeAccess access;
 
     public Readoption(
-            RecoveryContext context, JournalStore journalStore, StepTimes times, NodeAccess access) {
+            RecoveryContext context,
+            JournalStore journalStore,
+            StepTimes times,
+            NodeAccess access) {
         this.context = context;
         this.journalStore = journalStore;
         this.times = times;
@@ -66,7 +69,10 @@ public final class Readoption {
             boolean onRecord = !Quorum.unsealed(topology(), journalStore.epochs()).isEmpty();
             Outcome outcome = readoptOldPrimary(journal, veto, against, onRecord);
             boolean begun =
-                    journalStore.openJournal().filter(j -> j.phase() == RecoveryPhase.REVOKING).isEmpty();
+                    journalStore
+                            .openJournal()
+                            .filter(j -> j.phase() == RecoveryPhase.REVOKING)
+                            .isEmpty();
             if (begun || unsealed.candidates().isEmpty()) {
                 return outcome;
             }

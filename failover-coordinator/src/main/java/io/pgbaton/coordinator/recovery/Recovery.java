@@ -82,7 +82,8 @@ public final class Recovery {
      */
     public Outcome begin(String oldPrimary, String reason, Change<?>... also) {
         Journal planned =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .plan(Journal.Kind.FAILOVER, oldPrimary, reason, context.clock().instant());
         NodeAccess access = context.access(planned.promise());
         try (ParallelRevocation revocation = new ParallelRevocation()) {
@@ -112,7 +113,8 @@ public final class Recovery {
         Journal journal =
                 open == null
                         ? journalStore.succession().begin(request, found, now)
-                        : journalStore.succession()
+                        : journalStore
+                                .succession()
                                 .abandonAndBegin(
                                         open.takenOverBy(journalStore.token()),
                                         request,
@@ -138,7 +140,8 @@ public final class Recovery {
                         ? ours.withStep(new Journal.Step(Journal.GIVEN_UP, now, 0, why))
                         : ours;
         Journal journal =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .abandonAndBegin(
                                 given, now, open.nodesThatMayHavePromotion(context.nodes()));
         context.tellAborted(open, "abandoned", why);
@@ -170,7 +173,8 @@ public final class Recovery {
                 case PROMOTING, SEALING ->
                         new PromoteAndSeal(context, journalStore, times, access)
                                 .resume(journal, revocation);
-                case READOPTING -> new Readoption(context, journalStore, times, access).resume(journal);
+                case READOPTING ->
+                        new Readoption(context, journalStore, times, access).resume(journal);
                 case PREPARING ->
                         throw new IllegalStateException(
                                 "epoch " + journal.epoch() + " belongs to a switchover");
@@ -219,7 +223,8 @@ public final class Recovery {
                         revoked,
                         mandate,
                         mandate.waivesNoVoters()
-                                ? new Branches(context.spec(), topology(), journalStore.epochs())::of
+                                ? new Branches(context.spec(), topology(), journalStore.epochs())
+                                        ::of
                                 : Branches.Check.NONE);
         if (choice instanceof CandidateChoice.Outcome.Chosen
                 && !hasVoter.test(revocation.revoked().keySet())) {
@@ -255,7 +260,8 @@ public final class Recovery {
     }
 
     private Mandate mandate(Journal journal) {
-        return journalStore.requests()
+        return journalStore
+                .requests()
                 .failover()
                 .filter(request -> request.runsIn(journal.epoch()))
                 .map(Mandate::of)

@@ -57,7 +57,8 @@ public final class SiteTaking {
      */
     public Optional<Journal> claim(Baton baton, String node) {
         Journal journal =
-                journalStore.openJournal()
+                journalStore
+                        .openJournal()
                         .filter(
                                 open ->
                                         open.awaitingBaton()
@@ -92,7 +93,8 @@ public final class SiteTaking {
      *     the node that was claimed
      */
     public void beginTakeover(Journal claimed, Collection<String> standbys) {
-        journalStore.site()
+        journalStore
+                .site()
                 .beginTakeover(
                         claimed.withStep(step(Journal.TAKING, "by " + String.join(", ", standbys))),
                         baseTopology(standbys));
@@ -118,7 +120,8 @@ public final class SiteTaking {
      * @param known the newest epoch that any node is known to have promised
      */
     public void forceStayActive(Epoch known, String why) {
-        String primary = journalStore.openJournal().map(Journal::oldPrimary).orElse(topology().primary());
+        String primary =
+                journalStore.openJournal().map(Journal::oldPrimary).orElse(topology().primary());
         begin(
                 planned(
                                 Journal.Kind.SWITCHOVER,
@@ -142,14 +145,17 @@ public final class SiteTaking {
     }
 
     private Journal begin(Journal journal, @Nullable Topology base) {
-        journalStore.site().begin(journal, journalStore.openJournal().orElse(null), context.nodes(), base);
+        journalStore
+                .site()
+                .begin(journal, journalStore.openJournal().orElse(null), context.nodes(), base);
         context.tellStarted(journal, false);
         return journal;
     }
 
     private Journal planned(Journal.Kind kind, Epoch epoch, String primary, String why) {
         Journal begun =
-                Journal.begin(epoch, journalStore.token(), kind, primary, why, context.clock().instant());
+                Journal.begin(
+                        epoch, journalStore.token(), kind, primary, why, context.clock().instant());
         return begun.phase() == RecoveryPhase.REVOKING
                 ? begun
                 : begun.withPhase(RecoveryPhase.REVOKING);

@@ -59,7 +59,8 @@ final class Deliveries {
 
     /** Marks the events that the publisher must have dropped as unsent. */
     void forgetDropped() {
-        if (clock.instant().isAfter(lastSent.plus(REPEAT_INTERVAL)) && publisherIdle.getAsBoolean()) {
+        if (clock.instant().isAfter(lastSent.plus(REPEAT_INTERVAL))
+                && publisherIdle.getAsBoolean()) {
             states.values().removeIf(State.SENT::equals);
         }
     }

@@ -44,7 +44,8 @@ final class ForcedFailovers {
 
     /** Refuses any waiting request for a forced failover with the given reason. */
     void refuse(Topology topology, String why) {
-        journalStore.requests()
+        journalStore
+                .requests()
                 .failover()
                 .filter(ForcedFailoverRequest::waiting)
                 .ifPresent(request -> refuse(request, topology, why, null));
@@ -55,7 +56,8 @@ final class ForcedFailovers {
      * or it owns that epoch and no candidate has been chosen yet.
      */
     boolean affectsOpenJournal(Journal open) {
-        return journalStore.requests()
+        return journalStore
+                .requests()
                 .failover()
                 .filter(o -> o.waiting() || undecided(o, open))
                 .isPresent();
@@ -132,7 +134,8 @@ final class ForcedFailovers {
         }
         FailoverReport found = preflight(topology, judgement, evidence, open).report(request);
         if (request.dryRun()) {
-            journalStore.requests()
+            journalStore
+                    .requests()
                     .storeResult(
                             request.endedWithoutChange(
                                     ForcedFailoverRequest.State.CHECKED, null, found));
@@ -145,7 +148,8 @@ final class ForcedFailovers {
         LOG.warnf(
                 "starting forced failover from=%s to=%s request=%s",
                 found.from(), found.to(), request.describe());
-        return Optional.of(new Recovery(context, journalStore).forcedFailover(request, found, open));
+        return Optional.of(
+                new Recovery(context, journalStore).forcedFailover(request, found, open));
     }
 
     private void refuse(
@@ -154,9 +158,11 @@ final class ForcedFailovers {
             String why,
             @Nullable FailoverReport found) {
         LOG.warnf("forced failover refused cause=%s report=%s", why, found);
-        journalStore.requests()
+        journalStore
+                .requests()
                 .storeResult(
-                        request.endedWithoutChange(ForcedFailoverRequest.State.REFUSED, why, found));
+                        request.endedWithoutChange(
+                                ForcedFailoverRequest.State.REFUSED, why, found));
         context.publishRefusal(
                 topology.epoch(),
                 Veto.FAILOVER_REFUSED,

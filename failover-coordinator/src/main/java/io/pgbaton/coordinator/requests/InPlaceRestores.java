@@ -57,7 +57,8 @@ public final class InPlaceRestores {
     /**
      * @param nanoTime a monotonic clock
      */
-    public InPlaceRestores(RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime) {
+    public InPlaceRestores(
+            RecoveryContext context, JournalStore journalStore, LongSupplier nanoTime) {
         this.context = context;
         this.journalStore = journalStore;
         this.timers = new Timers(nanoTime);
@@ -81,7 +82,8 @@ public final class InPlaceRestores {
      */
     private void storePasswordHashes(Restoration restoration) {
         boolean reported =
-                journalStore.requests()
+                journalStore
+                        .requests()
                         .roleSecrets()
                         .filter(known -> known.order().equals(restoration.id()))
                         .isPresent();
@@ -109,9 +111,13 @@ public final class InPlaceRestores {
     }
 
     private Optional<Restoration> running() {
-        return journalStore.requests()
+        return journalStore
+                .requests()
                 .restoration()
-                .filter(restoration -> !restoration.hasEnded() || !nodesWithRestoredData(restoration).isEmpty());
+                .filter(
+                        restoration ->
+                                !restoration.hasEnded()
+                                        || !nodesWithRestoredData(restoration).isEmpty());
     }
 
     /**
@@ -196,7 +202,8 @@ public final class InPlaceRestores {
      * Returns an empty string if all nodes are ready.
      */
     private String restartPendingNodes(Restoration restoration, List<ClusterSpec.Node> nodes) {
-        Map<String, RestoreProgress> reported = journalStore.requests().restoreProgress(restoration);
+        Map<String, RestoreProgress> reported =
+                journalStore.requests().restoreProgress(restoration);
         Set<String> awaited =
                 RestoreAction.awaited(
                         restoration, nodes.stream().map(ClusterSpec.Node::name).toList(), reported);

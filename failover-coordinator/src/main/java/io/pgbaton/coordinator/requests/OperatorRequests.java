@@ -40,8 +40,10 @@ public final class OperatorRequests {
             LongSupplier nanoTime) {
         this.failovers = new ForcedFailovers(decider, context, journalStore);
         this.restarts = new RollingRestarts(context, journalStore, decider::activityOf);
-        this.policy = new PolicySwitchovers(context, journalStore, decider.fleet(), refusals, nanoTime);
-        this.switchovers = new Switchovers(decider, context, journalStore, pauses, readiness, nanoTime);
+        this.policy =
+                new PolicySwitchovers(context, journalStore, decider.fleet(), refusals, nanoTime);
+        this.switchovers =
+                new Switchovers(decider, context, journalStore, pauses, readiness, nanoTime);
     }
 
     /** Refuses any waiting request for a switchover or a forced failover with the given reason. */

@@ -93,7 +93,8 @@ public final class PolicySwitchovers {
         LOG.warnf(
                 "switchover by policy primary=%s verdict=%s reason=%s",
                 topology.primary(), judged, judgement.reason());
-        journalStore.requests()
+        journalStore
+                .requests()
                 .requestSwitchover(
                         SwitchoverRequest.byPolicy(UUID.randomUUID().toString(), judged, now()),
                         fleet.countingChange(new FleetLedger.Entry(context.spec().name(), now())));
@@ -131,7 +132,8 @@ public final class PolicySwitchovers {
         if (mode != ClusterSpec.Mode.AUTOMATIC) {
             return against("failover.mode is " + mode.name().toLowerCase(Locale.ROOT));
         }
-        return journalStore.requests()
+        return journalStore
+                .requests()
                 .holdInForce(now())
                 .flatMap(hold -> against(hold.describe()))
                 .or(() -> last.flatMap(this::tooSoonObjection))
@@ -148,7 +150,8 @@ public final class PolicySwitchovers {
      */
     private Optional<Objection> tooSoonObjection(SwitchoverRequest last) {
         Duration block = context.spec().failover().blockAfter();
-        Duration rest = last.epoch() == null || block.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : block;
+        Duration rest =
+                last.epoch() == null || block.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : block;
         if (last.because() == null || now().isAfter(last.asked().plus(rest))) {
             return Optional.empty();
         }

@@ -53,7 +53,8 @@ public final class SwitchoverAnswers {
     public boolean completeIfDryRunOrFailed(
             SwitchoverRequest request, Epoch epoch, SwitchoverReport report) {
         if (request.dryRun()) {
-            journalStore.requests()
+            journalStore
+                    .requests()
                     .storeResult(
                             request.endedWithoutChange(
                                     SwitchoverRequest.State.CHECKED, null, report));
@@ -70,7 +71,8 @@ public final class SwitchoverAnswers {
     public void refuse(
             SwitchoverRequest request, Epoch epoch, String why, @Nullable SwitchoverReport report) {
         LOG.warnf("switchover refused cause=%s report=%s", why, report);
-        journalStore.requests()
+        journalStore
+                .requests()
                 .storeResult(
                         request.endedWithoutChange(SwitchoverRequest.State.REFUSED, why, report));
         context.publishRefusal(

@@ -86,7 +86,8 @@ final class Switchovers {
 
     /** Refuses any due switchover request with the given reason. */
     void refuse(Epoch epoch, String why) {
-        journalStore.requests()
+        journalStore
+                .requests()
                 .switchover()
                 .filter(request -> request.due(now()))
                 .ifPresent(request -> answers.refuse(request, epoch, why, null));
@@ -112,12 +113,14 @@ final class Switchovers {
         }
         if (disturbance.wasOvertaken(request.get().id(), topology.epoch())
                 || (checkpoint != null && !checkpoint.epoch().equals(topology.epoch()))) {
-            answers.refuse(request.get(), topology.epoch(), DisturbanceWait.FAILOVER_MEANWHILE, null);
+            answers.refuse(
+                    request.get(), topology.epoch(), DisturbanceWait.FAILOVER_MEANWHILE, null);
             return Optional.empty();
         }
         if (checkpoint != null && checkpoint.isRunning()) {
             if (checkpoint.isSlow() && !request.get().wasStarted()) {
-                journalStore.requests()
+                journalStore
+                        .requests()
                         .storeResult(request.get().waitingForTransactions(checkpoint.report()));
             }
             return Optional.empty();
@@ -255,7 +258,8 @@ final class Switchovers {
                     "starting switchover from=%s to=%s author=%s",
                     report.from(), report.to(), request.author());
             return Optional.of(
-                    new Switchover(paced, journalStore, pauses).begin(request, report, drain.get()));
+                    new Switchover(paced, journalStore, pauses)
+                            .begin(request, report, drain.get()));
         } catch (SwitchoverAborted e) {
             if (!waitsAfter(e.getCause(), request, topology)) {
                 answers.refuse(request, topology.epoch(), String.valueOf(e.getMessage()), report);
@@ -310,7 +314,8 @@ final class Switchovers {
             if (waiting.shouldKeepWaiting()) {
                 // The stored limits show the requester and a successor how long the request may
                 // wait.
-                journalStore.requests()
+                journalStore
+                        .requests()
                         .storeResult(
                                 request.withDrainOptions(context.spec().drain().optionsFor(request))
                                         .waitingForTransactions(report));
@@ -358,7 +363,8 @@ final class Switchovers {
                         .map(ClusterSpec.Node::name)
                         .filter(node -> evidence.state(node).isPresent())
                         .toList();
-        return new StorageCheck(context, new Promise(topology.epoch(), journalStore.token()), there);
+        return new StorageCheck(
+                context, new Promise(topology.epoch(), journalStore.token()), there);
     }
 
     private Instant now() {

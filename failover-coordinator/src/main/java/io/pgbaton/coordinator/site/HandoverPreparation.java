@@ -79,7 +79,9 @@ final class HandoverPreparation {
             TransactionWait wait =
                     new TransactionWait(
                             site.recovery()
-                                    .access(new Promise(topology.epoch(), site.journalStore().token())),
+                                    .access(
+                                            new Promise(
+                                                    topology.epoch(), site.journalStore().token())),
                             request,
                             topology.primary(),
                             plan.timeout());

@@ -153,7 +153,10 @@ final class NodePoller implements AutoCloseable {
                 while (!closed) {
                     answered(node.name(), query.look());
                     LockSupport.parkNanos(
-                            (System.nanoTime() - hurriedUntil < 0 ? FAST_POLL_INTERVAL : POLL_INTERVAL).toNanos());
+                            (System.nanoTime() - hurriedUntil < 0
+                                            ? FAST_POLL_INTERVAL
+                                            : POLL_INTERVAL)
+                                    .toNanos());
                 }
             } catch (NodeException e) {
                 LOG.debugf("node poll failed node=%s cause=%s", node.name(), e.getMessage());

@@ -107,7 +107,8 @@ final class SiteActivationHandler {
                         .formatted(site.sites().here(), request.author(), force.reason());
         LOG.warn(why);
         Epoch known =
-                Collections.max(List.of(snapshot.newest(), site.roleInputs(snapshot).otherSiteEpoch()));
+                Collections.max(
+                        List.of(snapshot.newest(), site.roleInputs(snapshot).otherSiteEpoch()));
         SiteTaking begun = new SiteTaking(site.recovery(), site.journalStore(), site.sites());
         if (site.spec().isRemote(topology.primary())) {
             begun.beginForcedFailover(known, snapshot.candidates().keySet(), why);

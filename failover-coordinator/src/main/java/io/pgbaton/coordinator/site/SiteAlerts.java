@@ -164,7 +164,8 @@ final class SiteAlerts {
         for (Store.RawEntry entry : store.list(Key.alertsPrefix(site.spec().name())).entries()) {
             FiringAlert alert = store.read(entry, FiringAlert.class).value();
             // The backup-scheduler maintains its own alerts.
-            if ((AlertKind.Page.ALERTS.describes(alert) || AlertKind.anyMatches(BACKUP_ALERTS, alert))
+            if ((AlertKind.Page.ALERTS.describes(alert)
+                            || AlertKind.anyMatches(BACKUP_ALERTS, alert))
                     && !AlertKind.anyMatches(STANDBY_SITE_ALERTS, alert)
                     && !FollowerWatch.ownsAlert(alert.alert())) {
                 site.recovery().events().clearAlert(alert.subject(), alert.alert());
@@ -205,7 +206,8 @@ final class SiteAlerts {
     }
 
     private void silent(SiteReport report) {
-        Duration lasts = reportTimers.track(AlertKind.SITE_SILENT, report.otherAnswers() ? null : true);
+        Duration lasts =
+                reportTimers.track(AlertKind.SITE_SILENT, report.otherAnswers() ? null : true);
         if (report.otherAnswers()) {
             Alert.ofCluster(site.recovery(), AlertKind.SITE_SILENT).clear();
         } else if (lasts.compareTo(SILENCE_THRESHOLD) >= 0) {

@@ -117,7 +117,9 @@ public final class SiteEngine implements Engine {
 
     @Override
     public boolean wasHealthy() {
-        return last == SiteReport.Role.SERVES ? activeSite.wasHealthy() : last == SiteReport.Role.FOLLOWS;
+        return last == SiteReport.Role.SERVES
+                ? activeSite.wasHealthy()
+                : last == SiteReport.Role.FOLLOWS;
     }
 
     @Override
@@ -214,7 +216,9 @@ public final class SiteEngine implements Engine {
                         .refusal()
                         .filter(refusal -> refusal.veto().equals(Refusal.ETCD_BEHIND))
                         .isPresent();
-        if (site.journalStore().openJournal().isEmpty() && !behind && !spec().isRemote(sealed.primary())) {
+        if (site.journalStore().openJournal().isEmpty()
+                && !behind
+                && !spec().isRemote(sealed.primary())) {
             remoteMaintenance.runRound(sealed, snapshot);
             returned(sealed, snapshot);
             handover.runRound(sealed, snapshot);
@@ -224,7 +228,11 @@ public final class SiteEngine implements Engine {
     private void returned(Topology topology, SiteSnapshot snapshot) {
         Set<String> nodes = snapshot.nodesSharingHistory(topology);
         nodes.forEach(restarts::markRejoined);
-        site.journalStore().site().record(record -> record.withRejoined(nodes));
+        // Before the first poll, this would create a record without start times, by which an
+        // active site concludes that it had a complete outage.
+        if (!nodes.isEmpty()) {
+            site.journalStore().site().record(record -> record.withRejoined(nodes));
+        }
     }
 
     private void gives(Journal open) {
@@ -274,7 +282,9 @@ public final class SiteEngine implements Engine {
     }
 
     private Topology topology() {
-        return site.journalStore().topology().orElseThrow(() -> new IllegalStateException("no topology"));
+        return site.journalStore()
+                .topology()
+                .orElseThrow(() -> new IllegalStateException("no topology"));
     }
 
     @Override

@@ -104,7 +104,11 @@ final class StandbySiteDuties {
                                                                 .epoch()
                                                                 .compareTo(roleInputs.ownEpoch())
                                                         > 0);
-        sealed.apply(site.poller().await(snapshot -> sealed.apply(snapshot).isPresent(), POLL_INTERVAL))
+        sealed.apply(
+                        site.poller()
+                                .await(
+                                        snapshot -> sealed.apply(snapshot).isPresent(),
+                                        POLL_INTERVAL))
                 .ifPresent(
                         note -> {
                             site.journalStore().load();
@@ -152,7 +156,8 @@ final class StandbySiteDuties {
         boolean later = topology.epoch().compareTo(followed.epoch()) > 0;
         boolean other =
                 !Notes.equalAsJson(topology, followed)
-                        || (note.isPresent() && site.journalStore().requests().staleCopyFlag().isPresent());
+                        || (note.isPresent()
+                                && site.journalStore().requests().staleCopyFlag().isPresent());
         if (later || (other && site.journalStore().openJournal().isEmpty())) {
             siteStore.adoptOtherSitesTopology(
                     topology, siteStore.record().orElse(SiteRecord.NONE).withAstray(Map.of()));
@@ -218,10 +223,10 @@ final class StandbySiteDuties {
                                         "fence " + node,
                                         RETRY_INTERVAL,
                                         () ->
-                                                new SqlFence(site.recovery().access(state.promise()))
-                                                        .fence(
-                                                                node,
-                                                                site.tasks()::shouldContinue));
+                                                new SqlFence(
+                                                                site.recovery()
+                                                                        .access(state.promise()))
+                                                        .fence(node, site.tasks()::shouldContinue));
                             } else if (!state.standby()) {
                                 restarts.restartFenced(node);
                             }

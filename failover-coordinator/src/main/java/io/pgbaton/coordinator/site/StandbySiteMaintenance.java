@@ -82,9 +82,7 @@ final class StandbySiteMaintenance {
                                         RETRY_INTERVAL,
                                         () ->
                                                 new SqlFence(access)
-                                                        .fence(
-                                                                node,
-                                                                site.tasks()::shouldContinue));
+                                                        .fence(node, site.tasks()::shouldContinue));
                             }
                         });
         List<String> apart =
@@ -141,7 +139,10 @@ final class StandbySiteMaintenance {
                 .map(
                         node ->
                                 snapshot.of(node.name())
-                                        .filter(state -> state.follows(topology.epoch(), node.name()))
+                                        .filter(
+                                                state ->
+                                                        state.follows(
+                                                                topology.epoch(), node.name()))
                                         .map(SiteNodeState::replayed)
                                         .orElse(Lsn.ZERO))
                 .min(Comparator.naturalOrder())
@@ -152,7 +153,8 @@ final class StandbySiteMaintenance {
      * Starts writing the note that describes this site's topology on the primary, if the note is
      * outdated. Returns true if no write is needed, or if the primary does not respond.
      */
-    private boolean writeNoteIfOutdated(Topology topology, SiteSnapshot snapshot, NodeAccess access) {
+    private boolean writeNoteIfOutdated(
+            Topology topology, SiteSnapshot snapshot, NodeAccess access) {
         Map<String, Rejoin.How> repairs = new TreeMap<>();
         diverged.forEach((node, found) -> repairs.put(node, found.repair()));
         Optional<SiteNodeState> primary = snapshot.of(topology.primary());

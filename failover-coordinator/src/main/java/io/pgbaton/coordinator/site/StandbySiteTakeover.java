@@ -45,7 +45,8 @@ final class StandbySiteTakeover {
      * disturbance. This is shorter than the time that the command waits for the switchover to
      * start.
      */
-    private static final Duration RESPONSE_TIMEOUT = DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT =
+            DisturbanceWait.LIMIT.multipliedBy(2).plusSeconds(5);
 
     /**
      * How long to wait for the baton while clients are paused, in addition to the other site's wait
@@ -85,7 +86,10 @@ final class StandbySiteTakeover {
     boolean tryTakeBaton(Topology followed, SiteSnapshot seen) {
         boolean awaits = site.journalStore().openJournal().isPresent();
         SiteSnapshot snapshot =
-                awaits ? site.poller().await(now -> !holders(followed, now).isEmpty(), POLL_INTERVAL) : seen;
+                awaits
+                        ? site.poller()
+                                .await(now -> !holders(followed, now).isEmpty(), POLL_INTERVAL)
+                        : seen;
         SiteTaking taking = new SiteTaking(site.recovery(), site.journalStore(), site.sites());
         for (Map.Entry<String, Baton> holder : holders(followed, snapshot).entrySet()) {
             Optional<Journal> claimed = taking.claim(holder.getValue(), holder.getKey());
@@ -170,7 +174,8 @@ final class StandbySiteTakeover {
             if (answer.filter(StandbySiteTakeover::isInterim).isPresent()) {
                 if (timers.timeInState(this, request.id())
                                 .compareTo(
-                                        RESPONSE_TIMEOUT.plus(HandoverPreparation.CHECKPOINT)
+                                        RESPONSE_TIMEOUT
+                                                .plus(HandoverPreparation.CHECKPOINT)
                                                 .plus(site.spec().drain().waitTimeout()))
                         <= 0) {
                     if (!request.wasStarted()) {
@@ -263,11 +268,13 @@ final class StandbySiteTakeover {
                 .ifPresent(open -> site.recovery().tellAborted(open, "given-up", why));
         SiteStore siteStore = site.journalStore().site();
         siteStore.deleteBatonWait();
-        siteStore.takeRequest()
+        siteStore
+                .takeRequest()
                 .filter(request -> request.state() == SiteActivationRequest.State.RUNNING)
                 .ifPresent(
                         request -> {
-                            siteStore.answer(request.ended(SiteActivationRequest.State.GIVEN_UP, why));
+                            siteStore.answer(
+                                    request.ended(SiteActivationRequest.State.GIVEN_UP, why));
                             site.runInBackground(
                                     "withdraw " + request.id(),
                                     Duration.ZERO,
@@ -279,9 +286,14 @@ final class StandbySiteTakeover {
                         });
     }
 
-    private SiteNote.Request request(SiteActivationRequest request, boolean dryRun, boolean paused) {
+    private SiteNote.Request request(
+            SiteActivationRequest request, boolean dryRun, boolean paused) {
         return new SiteNote.Request(
-                request.id(), request.author(), SiteChecks.declaredNodes(site.spec()), dryRun, paused);
+                request.id(),
+                request.author(),
+                SiteChecks.declaredNodes(site.spec()),
+                dryRun,
+                paused);
     }
 
     private static Optional<SiteNote.Answer> answer(

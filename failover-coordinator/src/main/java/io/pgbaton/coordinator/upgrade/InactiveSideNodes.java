@@ -55,7 +55,8 @@ final class InactiveSideNodes {
      * @param restarts returns the way to restart nodes, given a side's cluster file
      * @param background runs the restarts, which take a long time
      */
-    InactiveSideNodes(Timers timers, Function<ClusterSpec, NodeRestart> restarts, Executor background) {
+    InactiveSideNodes(
+            Timers timers, Function<ClusterSpec, NodeRestart> restarts, Executor background) {
         this.timers = timers;
         this.restarts = restarts;
         this.background = background;
@@ -66,7 +67,10 @@ final class InactiveSideNodes {
      * an empty string if all have.
      */
     String restartAndDescribePending(
-            MajorUpgrade upgrade, ClusterSpec other, Map<String, UpgradeProgress> reported, Step step) {
+            MajorUpgrade upgrade,
+            ClusterSpec other,
+            Map<String, UpgradeProgress> reported,
+            Step step) {
         List<String> waits = new ArrayList<>();
         boolean pods = restarts.apply(other).replacesPod();
         // A new pod does its part by itself, and Kubernetes restarts one that has failed.
@@ -74,11 +78,13 @@ final class InactiveSideNodes {
         for (ClusterSpec.Node node : other.nodes()) {
             UpgradeProgress progress = reported.get(node.name());
             if (progress != null && progress.step() == step
-                    || step == Step.REMOVED && reasonToStopWaiting(upgrade, node, progress).isPresent()) {
+                    || step == Step.REMOVED
+                            && reasonToStopWaiting(upgrade, node, progress).isPresent()) {
                 continue;
             }
             boolean turned = needsRestart(progress, step);
-            Duration silent = timers.track(node.name(), progress == null ? upgrade.id() : progress.at());
+            Duration silent =
+                    timers.track(node.name(), progress == null ? upgrade.id() : progress.at());
             if (!awaited && (turned || (!pods && silent.compareTo(SILENT) > 0))) {
                 restart(other, node, upgrade, pods ? POD_START : SILENT);
             }
@@ -125,7 +131,8 @@ final class InactiveSideNodes {
         if (progress == null && !upgrade.moved()) {
             return Optional.of("");
         }
-        String problem = needsRestart(progress, Step.REMOVED) ? problems.get(turn(upgrade, node)) : null;
+        String problem =
+                needsRestart(progress, Step.REMOVED) ? problems.get(turn(upgrade, node)) : null;
         return timers.track(turn(upgrade, node), problem).compareTo(REPORT_WAIT) > 0
                 ? Optional.ofNullable(problem)
                 : Optional.empty();

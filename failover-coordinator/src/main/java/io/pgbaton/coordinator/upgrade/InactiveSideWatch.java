@@ -153,7 +153,8 @@ final class InactiveSideWatch {
     private String walRetentionReason(MajorUpgrade upgrade, SideSlots slots) {
         String complaints = complaints(upgrade, slots);
         complained = !complaints.isEmpty();
-        if (timers.track("complaints", complaints.isEmpty() ? null : upgrade.id()).compareTo(ERROR_THRESHOLD)
+        if (timers.track("complaints", complaints.isEmpty() ? null : upgrade.id())
+                        .compareTo(ERROR_THRESHOLD)
                 > 0) {
             return complaints;
         }
@@ -164,16 +165,22 @@ final class InactiveSideWatch {
                     .formatted(upgrade.first(), upgrade.publisher());
         }
         boolean behind = Objects.requireNonNullElse(slots.behind(), 0L) > LAG_THRESHOLD_BYTES;
-        return timers.track("confirmed", behind ? slots.confirmed() : null).compareTo(STALL_THRESHOLD) > 0
+        return timers.track("confirmed", behind ? slots.confirmed() : null)
+                                .compareTo(STALL_THRESHOLD)
+                        > 0
                 ? "%s has applied no changes from %s for %d minutes; see its log, and check for blocking locks there"
-                        .formatted(upgrade.first(), upgrade.publisher(), STALL_THRESHOLD.toMinutes())
+                        .formatted(
+                                upgrade.first(), upgrade.publisher(), STALL_THRESHOLD.toMinutes())
                 : "";
     }
 
     private String complaints(MajorUpgrade upgrade, SideSlots slots) {
         try {
             return slots.readApplyErrors(
-                    decider.dialer(), ClusterSpecReader.readStored(upgrade.file()), upgrade, TIMEOUT);
+                    decider.dialer(),
+                    ClusterSpecReader.readStored(upgrade.file()),
+                    upgrade,
+                    TIMEOUT);
         } catch (NodeException e) {
             // An unreachable inactive side does not read its slots either, which is reported
             // separately.

@@ -243,7 +243,9 @@ public final class MajorUpgrades {
             // copy.
             serving.comparison().recordCatalogBaseline();
             serving.comparison().discardRowResults();
-            Lsn since = serving.replication().recreatePublicationAndSlots(SideReplication.FORWARD_PUBLICATION);
+            Lsn since =
+                    serving.replication()
+                            .recreatePublicationAndSlots(SideReplication.FORWARD_PUBLICATION);
             // Write to the WAL, or on an idle cluster the copy would keep waiting for the next
             // record.
             serving.marks().write(context.clock().millis());
@@ -282,8 +284,14 @@ public final class MajorUpgrades {
      */
     private MajorUpgrade reverseReplication(MajorUpgrade upgrade, ClusterSpec other)
             throws NodeException {
-        String there = upgrade.moved() ? SideReplication.FORWARD_PUBLICATION : SideReplication.REVERSE_PUBLICATION;
-        String back = upgrade.moved() ? SideReplication.REVERSE_PUBLICATION : SideReplication.FORWARD_PUBLICATION;
+        String there =
+                upgrade.moved()
+                        ? SideReplication.FORWARD_PUBLICATION
+                        : SideReplication.REVERSE_PUBLICATION;
+        String back =
+                upgrade.moved()
+                        ? SideReplication.REVERSE_PUBLICATION
+                        : SideReplication.FORWARD_PUBLICATION;
         try (SideDatabases serving = open(context.spec(), upgrade.publisher());
                 SideDatabases side = open(other, upgrade.first())) {
             serving.replication().dropSubscriptions(there);
@@ -332,7 +340,10 @@ public final class MajorUpgrades {
             // checked throughout.
             Deadline deadline = Deadline.after(GUARD);
             boolean again = timers.claimIfDue("all again", RECOMPARE_INTERVAL);
-            compare(upgrade, other, comparison -> comparison.run(again, () -> !asked && !deadline.passed()));
+            compare(
+                    upgrade,
+                    other,
+                    comparison -> comparison.run(again, () -> !asked && !deadline.passed()));
         }
         return next;
     }

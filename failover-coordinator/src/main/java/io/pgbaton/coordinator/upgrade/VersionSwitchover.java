@@ -101,7 +101,8 @@ public final class VersionSwitchover {
      */
     public Outcome execute(MajorUpgrade upgrade, TransactionDrain drain) throws SwitchoverAborted {
         Journal planned =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 upgrade.publisher(),
@@ -140,7 +141,8 @@ public final class VersionSwitchover {
             context.tellStarted(journal, false);
             try {
                 writeHalt.prepare();
-                journal = journalStore.write(times.addTo(journal).withPhase(RecoveryPhase.REVOKING));
+                journal =
+                        journalStore.write(times.addTo(journal).withPhase(RecoveryPhase.REVOKING));
                 Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, journal.epoch());
                 times.recordStepEnd("pause", null);
                 writeHalt.halt(topology().epoch(), deadline);
@@ -148,7 +150,8 @@ public final class VersionSwitchover {
                 awaitMark(from, to, deadline);
                 to.maintenance().copySequencesFrom(from);
                 requireSameSchema(from, to, catalogs, upgrade);
-                requireNone(new RowComparison(from, to).runFinalComparison(upgrade.agreed()), upgrade);
+                requireNone(
+                        new RowComparison(from, to).runFinalComparison(upgrade.agreed()), upgrade);
                 to.writeGuard().makeActive(SideReplication.switchbackPublication(upgrade));
                 times.recordStepEnd("followed", null);
                 Lsn marker = new Marking(there).write(next, rule);

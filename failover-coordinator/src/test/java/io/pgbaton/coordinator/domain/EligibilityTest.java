@@ -80,7 +80,8 @@ class EligibilityTest {
     @ParameterizedTest
     @MethodSource("examples")
     void shouldReportWhyANodeIsIneligible(Eligibility eligibility, String reported) {
-        assertThat(eligibility.objection()).hasValueSatisfying(o -> assertThat(o).startsWith(reported));
+        assertThat(eligibility.objection())
+                .hasValueSatisfying(o -> assertThat(o).startsWith(reported));
     }
 
     @Test

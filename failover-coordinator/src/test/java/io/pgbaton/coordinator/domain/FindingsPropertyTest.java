@@ -98,10 +98,12 @@ class FindingsPropertyTest {
                 switch (standbys.get(i)) {
                     case STREAMS ->
                             seen.state(node, EvidenceBuilder.standby("streaming", 10L), reporting);
-                    case CUT_OFF -> seen.state(node, EvidenceBuilder.standby(null, null), reporting);
+                    case CUT_OFF ->
+                            seen.state(node, EvidenceBuilder.standby(null, null), reporting);
                     case REFUSES -> seen.outcome(node, ProbeOutcome.REFUSED, 9, 9000, reporting);
                     case SILENT -> seen.outcome(node, ProbeOutcome.SILENT, 9, 9000, reporting);
-                    case RESTARTS -> seen.outcome(node, ProbeOutcome.RESTARTING, 9, 9000, reporting);
+                    case RESTARTS ->
+                            seen.outcome(node, ProbeOutcome.RESTARTING, 9, 9000, reporting);
                     case REJECTS -> seen.outcome(node, ProbeOutcome.REJECTED, 9, 9000, reporting);
                 }
             }

@@ -16,7 +16,8 @@ class RuleChangeTextTest {
         String reported = RulePlan.describeChange(Fixtures.rule(3, "pg1", 1, "pg2"), both);
 
         // Then
-        assertThat(reported).isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
+        assertThat(reported)
+                .isEqualTo("quorum rule changed to ANY 1 (\"pg2\", \"pg3\"): added pg3");
     }
 
     @Test

@@ -62,7 +62,8 @@ class WalHistoryTest {
     @Test
     void shouldContainAStandbyThatHasNoMarkerYet() {
         // Given
-        WalPosition position = new WalPosition(new Marker(Epoch.NONE, "", Lsn.ZERO), ONE, new Lsn(100));
+        WalPosition position =
+                new WalPosition(new Marker(Epoch.NONE, "", Lsn.ZERO), ONE, new Lsn(100));
 
         // When
         boolean held = history.containsPrefix(position);

@@ -78,7 +78,8 @@ class AsyncStepsTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Open.class);
         assertThat(fixture.r3.files.get("primary_conninfo")).contains("r2.invalid");
-        assertThat(fixture.journalStore.openJournal().map(Journal::phase)).contains(RecoveryPhase.SEALING);
+        assertThat(fixture.journalStore.openJournal().map(Journal::phase))
+                .contains(RecoveryPhase.SEALING);
     }
 
     @Test
@@ -135,6 +136,7 @@ class AsyncStepsTest {
     }
 
     private Outcome failOver() {
-        return new Recovery(fixture.context(dialer), fixture.journalStore).begin("r1", "dead: a test");
+        return new Recovery(fixture.context(dialer), fixture.journalStore)
+                .begin("r1", "dead: a test");
     }
 }

@@ -62,7 +62,8 @@ class ForcedRecoveryTest {
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);
         assertThat(fixture.r2.standby).isFalse();
-        assertThat(fixture.journalStore.requests().failover().orElseThrow().runsIn(new Epoch(2))).isTrue();
+        assertThat(fixture.journalStore.requests().failover().orElseThrow().runsIn(new Epoch(2)))
+                .isTrue();
         assertThat(record(2).journal())
                 .satisfies(
                         journal ->
@@ -105,7 +106,8 @@ class ForcedRecoveryTest {
                         begun.withCandidate(new Journal.Candidate("r3", rule, fork), Map.of()));
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).abandon(open, "a test");
+        Outcome outcome =
+                new Recovery(fixture.context, fixture.journalStore).abandon(open, "a test");
 
         // Then
         assertThat(veto(outcome)).isEqualTo(Veto.TOO_FEW_REVOKED);
@@ -198,7 +200,8 @@ class ForcedRecoveryTest {
 
     private static Outcome ordered(
             RecoveryFixture fixture, ForcedFailoverRequest request, @Nullable Journal open) {
-        return new Recovery(fixture.context, fixture.journalStore).forcedFailover(request, FOUND, open);
+        return new Recovery(fixture.context, fixture.journalStore)
+                .forcedFailover(request, FOUND, open);
     }
 
     /**

@@ -106,7 +106,10 @@ class PromoteAndSealTest {
         dialer.instead(
                 s -> {
                     if (s.is("r2", "alter system set synchronous_standby_names")) {
-                        fixture.journalStore.openJournal().map(Journal::phase).ifPresent(phases::add);
+                        fixture.journalStore
+                                .openJournal()
+                                .map(Journal::phase)
+                                .ifPresent(phases::add);
                     }
                     return null;
                 });
@@ -195,7 +198,8 @@ class PromoteAndSealTest {
     }
 
     private Journal promoting() {
-        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
+        Journal begun =
+                Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/2FFFFF0"));
         Journal chosen =

@@ -113,7 +113,9 @@ class RecloneRecordTest {
 
         // When
         Journal readopting = fixture.journalStore.readopt(begun, rule);
-        fixture.journalStore.succession().abandonAndBegin(readopting, RecoveryFixture.NOW, List.of());
+        fixture.journalStore
+                .succession()
+                .abandonAndBegin(readopting, RecoveryFixture.NOW, List.of());
 
         // Then
         assertThat(readopting.phase()).isEqualTo(RecoveryPhase.READOPTING);

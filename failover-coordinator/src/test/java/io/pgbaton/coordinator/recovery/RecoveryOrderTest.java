@@ -145,7 +145,8 @@ class RecoveryOrderTest {
     @Test
     void I10_shouldContinueWithTheJournaledCandidateEvenIfAnotherIsNowAhead() {
         // Given
-        Journal begun = Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
+        Journal begun =
+                Epochs.begin(fixture.journalStore, "r1", "dead: a test", RecoveryFixture.NOW);
         QuorumRule rule = new QuorumRule(begun.epoch(), "r2", new TreeSet<>(List.of("r3")), 1);
         Fork fork = new Fork(1, Lsn.parse("0/3000000"), Lsn.parse("0/3000000"));
         Journal chosen =
@@ -306,6 +307,7 @@ class RecoveryOrderTest {
     }
 
     private Outcome failOver() {
-        return new Recovery(fixture.context(dialer), fixture.journalStore).begin("r1", "dead: a test");
+        return new Recovery(fixture.context(dialer), fixture.journalStore)
+                .begin("r1", "dead: a test");
     }
 }

@@ -175,7 +175,9 @@ class RecoveryRefusalTest {
         failOver(dialer);
 
         // Then
-        assertThat(fixture.journalStore.openJournal()).map(Journal::phase).contains(RecoveryPhase.REVOKING);
+        assertThat(fixture.journalStore.openJournal())
+                .map(Journal::phase)
+                .contains(RecoveryPhase.REVOKING);
     }
 
     @Test

@@ -28,7 +28,8 @@ class RuleOverlapTest {
     private final RecordingDialer dialer = new RecordingDialer(r1, fixture.store);
     private final RuleChange change =
             new RuleChange(
-                    fixture.context(dialer).access(new Promise(Epoch.FIRST, fixture.journalStore.token())),
+                    fixture.context(dialer)
+                            .access(new Promise(Epoch.FIRST, fixture.journalStore.token())),
                     fixture.journalStore);
 
     @ParameterizedTest
@@ -69,7 +70,8 @@ class RuleOverlapTest {
 
         // Then
         assertThat(current).isFalse();
-        assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
+        assertThat(fixture.journalStore.topology().orElseThrow().rules())
+                .containsExactly(rule(1), rule(2));
     }
 
     @Test
@@ -90,7 +92,8 @@ class RuleOverlapTest {
 
         // Then
         assertThat(current).isFalse();
-        assertThat(fixture.journalStore.topology().orElseThrow().rules()).containsExactly(rule(1), rule(2));
+        assertThat(fixture.journalStore.topology().orElseThrow().rules())
+                .containsExactly(rule(1), rule(2));
     }
 
     private Topology standing(int n) {

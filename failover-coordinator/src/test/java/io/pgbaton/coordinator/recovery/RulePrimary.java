@@ -66,7 +66,8 @@ public final class RulePrimary implements NodeDialer {
     public RuleChange change(NodeDialer dialer) {
         Promise promise = new Promise(Epoch.FIRST, fixture.journalStore.token());
         return new RuleChange(
-                new NodeAccess(dialer, fixture.spec, promise, step -> {}, BRISK), fixture.journalStore);
+                new NodeAccess(dialer, fixture.spec, promise, step -> {}, BRISK),
+                fixture.journalStore);
     }
 
     public void names(String names) {

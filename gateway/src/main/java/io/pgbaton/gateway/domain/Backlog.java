@@ -44,7 +44,8 @@ public final class Backlog {
                 (path, alert) -> {
                     Message message = new Message(path, alert, false);
                     if (receiver.receivesAlertsOf(message.cluster())
-                            && (needsNotification(alert, reported.get(path)) || forgotten.test(path))) {
+                            && (needsNotification(alert, reported.get(path))
+                                    || forgotten.test(path))) {
                         messages.add(message);
                     }
                 });

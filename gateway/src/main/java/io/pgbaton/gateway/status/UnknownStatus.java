@@ -42,8 +42,7 @@ public final class UnknownStatus {
                 Severity.CRITICAL,
                 "The status of %s is unknown: %s"
                         .formatted(
-                                cluster,
-                                cause.substring(0, Math.min(cause.length(), MAX_CAUSE))),
+                                cluster, cause.substring(0, Math.min(cause.length(), MAX_CAUSE))),
                 AlertKind.STATUS_UNKNOWN.runbook(),
                 since);
     }

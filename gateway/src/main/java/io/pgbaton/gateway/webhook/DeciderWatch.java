@@ -41,7 +41,11 @@ final class DeciderWatch implements AutoCloseable {
      * @param leaderGuard the fence of the gateway that is elected to send alerts; null for unfenced
      *     writes
      */
-    DeciderWatch(Store store, EtcdMirror mirror, @Nullable LeaderGuard leaderGuard, InstantSource clock) {
+    DeciderWatch(
+            Store store,
+            EtcdMirror mirror,
+            @Nullable LeaderGuard leaderGuard,
+            InstantSource clock) {
         this.store = store;
         this.mirror = mirror;
         this.leaderGuard = leaderGuard;

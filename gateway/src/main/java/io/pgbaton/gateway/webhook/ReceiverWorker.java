@@ -111,7 +111,8 @@ final class ReceiverWorker implements AutoCloseable {
     private void serve(Map<String, FiringAlert> reported) throws InterruptedException {
         while (true) {
             wake.drainPermits();
-            List<Message> backlog = Backlog.of(receiver, alerts.apply(reported), reported, this::forgotten);
+            List<Message> backlog =
+                    Backlog.of(receiver, alerts.apply(reported), reported, this::forgotten);
             Optional<Message> due = backoff.nextDue(backlog, clock.instant());
             if (due.isPresent()) {
                 tell(due.get(), reported);
@@ -129,7 +130,8 @@ final class ReceiverWorker implements AutoCloseable {
                 && !clock.instant().isBefore(last.plus(REPEATED));
     }
 
-    private void tell(Message message, Map<String, FiringAlert> reported) throws InterruptedException {
+    private void tell(Message message, Map<String, FiringAlert> reported)
+            throws InterruptedException {
         Post.Answer answer = post.send(receiver, message);
         if (Thread.interrupted()) {
             throw new InterruptedException();

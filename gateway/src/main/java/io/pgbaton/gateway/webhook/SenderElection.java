@@ -77,7 +77,10 @@ public final class SenderElection implements LeaderElection.Listener, AutoClosea
         DeciderWatch deciders = new DeciderWatch(store, mirror, leaderGuard, clock);
         TestAlertSender testAlerts = new TestAlertSender(store, mirror, leaderGuard, post, clock);
         signalChange();
-        term = Thread.ofVirtual().name("alert-sender").start(() -> serve(log, deciders, testAlerts));
+        term =
+                Thread.ofVirtual()
+                        .name("alert-sender")
+                        .start(() -> serve(log, deciders, testAlerts));
     }
 
     @Override

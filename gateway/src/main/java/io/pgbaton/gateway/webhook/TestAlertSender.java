@@ -35,7 +35,11 @@ final class TestAlertSender {
     private final Set<String> begun = new HashSet<>();
 
     TestAlertSender(
-            Store store, EtcdMirror mirror, LeaderGuard leaderGuard, Post post, InstantSource clock) {
+            Store store,
+            EtcdMirror mirror,
+            LeaderGuard leaderGuard,
+            Post post,
+            InstantSource clock) {
         this.store = store;
         this.mirror = mirror;
         this.leaderGuard = leaderGuard;

@@ -64,8 +64,7 @@ class HttpPostTest {
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
     private final CountDownLatch over = new CountDownLatch(1);
     private final HttpPost post =
-            new HttpPost(
-                    InstantSource.system(), TIMEOUT, Map.of(), "https://pgbaton.example.org/");
+            new HttpPost(InstantSource.system(), TIMEOUT, Map.of(), "https://pgbaton.example.org/");
     private volatile Behaviour behaviour = exchange -> exchange.sendResponseHeaders(204, -1);
     private HttpServer server;
     private ReceiverSpec receiver;
@@ -423,7 +422,8 @@ class HttpPostTest {
     void shouldReportWhichFileIsWrong() throws IOException {
         // Given
         ReceiverSpec lost = Alerts.receiver(directory.resolve("none"), directory.resolve("secret"));
-        ReceiverSpec noUrl = Alerts.receiver(file("words", "call ann"), directory.resolve("secret"));
+        ReceiverSpec noUrl =
+                Alerts.receiver(file("words", "call ann"), directory.resolve("secret"));
         ReceiverSpec noSecret =
                 Alerts.receiver(
                         Objects.requireNonNull(receiver.urlFile()), file("bad", "whsec_%%%"));

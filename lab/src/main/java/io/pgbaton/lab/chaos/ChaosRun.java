@@ -134,7 +134,8 @@ public final class ChaosRun {
             if (result.outcome() == Outcome.STUCK) {
                 return i + 1;
             }
-            if ((i + 1) % ROUNDS_PER_VERIFICATION == 0 && !verifyEarlierRounds(lab, earlierRounds, etcd)) {
+            if ((i + 1) % ROUNDS_PER_VERIFICATION == 0
+                    && !verifyEarlierRounds(lab, earlierRounds, etcd)) {
                 earlierRounds = new EarlierRounds();
             }
         }

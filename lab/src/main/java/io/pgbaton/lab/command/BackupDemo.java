@@ -115,9 +115,7 @@ final class BackupDemo {
                     LabClusterFile.CLUSTER);
             long then = load.acknowledgedCount();
             Await.until(
-                    "clients to write again",
-                    TIMEOUT,
-                    () -> load.acknowledgedCount() > then + 100);
+                    "clients to write again", TIMEOUT, () -> load.acknowledgedCount() > then + 100);
         }
         List<String> found = markerRows.live();
         boolean good = found.equals(List.of("first", "second"));

@@ -120,7 +120,8 @@ final class MigrationDemo {
 
     private static void awaitWrites(LoadClient load) {
         long enough = load.acknowledgedCount() + PER_SECOND;
-        Await.until("the clients to write", SETTLE_TIMEOUT, () -> load.acknowledgedCount() >= enough);
+        Await.until(
+                "the clients to write", SETTLE_TIMEOUT, () -> load.acknowledgedCount() >= enough);
     }
 
     private void addRow(String name, LoadReport load, String lost) {

@@ -107,7 +107,9 @@ final class RestCommand implements Callable<Integer> {
                 .with(LabPlan.Extra.TLS_TO_NODES)
                 .with(LabPlan.Extra.EQUAL_PRIORITIES)
                 .names()
-                .jvmOption(ServiceKind.FAILOVER_COORDINATOR, "-Dpgbaton.fleet.most=" + 2 * MAX_CLUSTERS);
+                .jvmOption(
+                        ServiceKind.FAILOVER_COORDINATOR,
+                        "-Dpgbaton.fleet.most=" + 2 * MAX_CLUSTERS);
     }
 
     /** Returns the requested number of clusters, including the lab's main one. */

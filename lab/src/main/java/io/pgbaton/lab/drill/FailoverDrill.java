@@ -93,7 +93,8 @@ public final class FailoverDrill implements AutoCloseable {
      * Creates a drill for benchmarks. It does not consume the high-volume observations, so as not
      * to affect the measurement.
      */
-    public static FailoverDrill measuring(Lab lab, int connections, int perSecond, Trigger trigger) {
+    public static FailoverDrill measuring(
+            Lab lab, int connections, int perSecond, Trigger trigger) {
         return new FailoverDrill(lab, connections, perSecond, trigger, DECISIONS, true);
     }
 

@@ -31,10 +31,7 @@ public final class Await {
      * description on failure, so that it can include the last observed state.
      */
     public static void until(
-            Supplier<String> what,
-            Duration timeout,
-            Duration interval,
-            BooleanSupplier condition) {
+            Supplier<String> what, Duration timeout, Duration interval, BooleanSupplier condition) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {

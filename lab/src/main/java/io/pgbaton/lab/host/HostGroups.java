@@ -67,7 +67,8 @@ public final class HostGroups {
     /** Kills all processes of the run at once, and deletes its groups. */
     public void destroy() {
         all.kill();
-        Await.until("the processes of run " + run + " to exit", EXIT_TIMEOUT, () -> !all.populated());
+        Await.until(
+                "the processes of run " + run + " to exit", EXIT_TIMEOUT, () -> !all.populated());
         all.remove();
     }
 

@@ -69,7 +69,11 @@ public final class LoadClient implements AutoCloseable {
             Await.until(
                     "the first writes of every client; errors so far: " + client.errors,
                     FIRST_WRITES,
-                    () -> client.acknowledged.stream().allMatch(ownAcknowledgements -> ownAcknowledgements.count() > 2));
+                    () ->
+                            client.acknowledged.stream()
+                                    .allMatch(
+                                            ownAcknowledgements ->
+                                                    ownAcknowledgements.count() > 2));
         } catch (LabFailure e) {
             client.close();
             throw e;
@@ -95,7 +99,10 @@ public final class LoadClient implements AutoCloseable {
             worst = gap.compareTo(worst) > 0 ? gap : worst;
         }
         long[] all =
-                acknowledged.stream().flatMapToLong(ownAcknowledgements -> LongStream.of(ownAcknowledgements.times())).toArray();
+                acknowledged.stream()
+                        .flatMapToLong(
+                                ownAcknowledgements -> LongStream.of(ownAcknowledgements.times()))
+                        .toArray();
         return new LoadReport(
                 threads.size(),
                 all.length,
@@ -124,7 +131,9 @@ public final class LoadClient implements AutoCloseable {
 
     /** Returns the ids acknowledged so far, in no particular order. */
     public long[] acknowledgedIds() {
-        return acknowledged.stream().flatMapToLong(ownAcknowledgements -> LongStream.of(ownAcknowledgements.ids())).toArray();
+        return acknowledged.stream()
+                .flatMapToLong(ownAcknowledgements -> LongStream.of(ownAcknowledgements.ids()))
+                .toArray();
     }
 
     /**

@@ -41,7 +41,8 @@ public record AotCache(Path file, Path recording) {
         int key = jars.stream().mapToInt(AotCache::fingerprint).reduce(17, (a, b) -> 31 * a + b);
         String stem = name + "-" + Integer.toHexString(key);
         return new AotCache(
-                directory.resolve(stem + ".aot"), directory.resolve(stem + "." + run.name() + ".new"));
+                directory.resolve(stem + ".aot"),
+                directory.resolve(stem + "." + run.name() + ".new"));
     }
 
     boolean ready() {
@@ -81,7 +82,9 @@ public record AotCache(Path file, Path recording) {
 
     /** Deletes a run's incomplete recordings. */
     public static void tidy(RunFolder run) {
-        remove(DIRECTORY, path -> path.getFileName().toString().contains("." + run.name() + ".new"));
+        remove(
+                DIRECTORY,
+                path -> path.getFileName().toString().contains("." + run.name() + ".new"));
     }
 
     private static void remove(Path directory, Predicate<Path> which) {

@@ -62,7 +62,8 @@ class EtcdLostIT {
             assertCalled();
             assertRefused("apply", "-f", LabClusterFile.write(lab, "0s").toString());
             lab.restart(old);
-            await().atMost(TIMEOUT).until(() -> ADOPTED.writable().containsAll(List.of(old, primary)));
+            await().atMost(TIMEOUT)
+                    .until(() -> ADOPTED.writable().containsAll(List.of(old, primary)));
             LabAdoption.cli(lab, "keys", "restore", saved, "--overwrite");
             assertGoesOn(before);
             lab.reclone(primary, failOver(primary));

@@ -52,7 +52,9 @@ class ArchiveBacklogIT {
         LabAdoption.cli(lab, "backup", "now");
         lab.nodes()
                 .forEach(
-                        node -> await().atMost(TIMEOUT).until(() -> position(node, SLOT).isPresent()));
+                        node ->
+                                await().atMost(TIMEOUT)
+                                        .until(() -> position(node, SLOT).isPresent()));
         old.asSuperuser("alter system set archive_command = 'false';\nselect pg_reload_conf();");
         for (int i = 0; i < 20; i++) {
             markerRows.commit("row " + i);
@@ -89,7 +91,10 @@ class ArchiveBacklogIT {
                                                                 .isPresent()));
         LabAdoption.reapply(lab, file -> file.replace(lab.repository().section(), ""));
         lab.nodes()
-                .forEach(node -> await().atMost(TIMEOUT).until(() -> position(node, SLOT).isEmpty()));
+                .forEach(
+                        node ->
+                                await().atMost(TIMEOUT)
+                                        .until(() -> position(node, SLOT).isEmpty()));
     }
 
     private static Optional<Lsn> position(PostgresServer node, String query) throws SQLException {

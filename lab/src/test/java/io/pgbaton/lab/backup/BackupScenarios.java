@@ -83,7 +83,12 @@ abstract class BackupScenarios {
 
         // When
         LabAdoption.cli(
-                lab, "restore", "--to", markerRows.folder().toString(), "--time", between.toString());
+                lab,
+                "restore",
+                "--to",
+                markerRows.folder().toString(),
+                "--time",
+                between.toString());
 
         // Then
         assertThat(markerRows.live()).containsExactly("first", "second");

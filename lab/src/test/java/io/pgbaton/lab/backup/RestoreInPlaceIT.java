@@ -204,7 +204,9 @@ class RestoreInPlaceIT {
     @Order(5)
     void shouldRestoreADatabaseIfAnotherSessionCommitsWhileItIsDropped() throws SQLException {
         // Given
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> backup().contains("in the repository"));
         PostgresServer primary = LAB.lab().node(LAB.topology().primary());
         primary.asSuperuser("create database stock");
         primary.asSuperuser("create table sacrificed ()");
@@ -250,7 +252,9 @@ class RestoreInPlaceIT {
         orders().commit("last");
         List<String> had = orders().live();
         // Retries, because a backup starts automatically after a restore and may still be running.
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> backup().contains("in the repository"));
         String old = LAB.topology().primary();
         List<String> others = new ArrayList<>(List.of("pg1", "pg2", "pg3"));
         others.forEach(lab::kill);
@@ -278,7 +282,9 @@ class RestoreInPlaceIT {
         // Given
         Lab lab = LAB.lab();
         lab.nodes().forEach(node -> lab.start(node.name()));
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> backup().contains("in the repository"));
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> backup().contains("in the repository"));
         String newest = BackupScenarios.backups(lab).getLast();
         LabAdoption.cli(lab, "switchover");
         orders().commit("newest");

@@ -93,7 +93,9 @@ class S3IT {
         String reported = backupWithout(s3::revokeKey, "second", s3::grantKey);
 
         // Then
-        assertThat(reported).contains("127.0.0.32 rejects the access key").contains("pgbackrest.conf");
+        assertThat(reported)
+                .contains("127.0.0.32 rejects the access key")
+                .contains("pgbackrest.conf");
         assertThat(LabAdoption.cli(lab, "status")).contains("127.0.0.32 rejects the access key");
         catchUp("first", "second");
     }

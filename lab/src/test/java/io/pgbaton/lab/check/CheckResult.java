@@ -25,7 +25,8 @@ public record CheckResult(int status, String out, String err) {
         command.add("check");
         command.addAll(List.of(arguments));
         CheckResult checked = of(command, Map.of("PGPASSWORD", password), "");
-        System.out.println("check " + String.join(" ", arguments) + "\n" + checked.out + checked.err);
+        System.out.println(
+                "check " + String.join(" ", arguments) + "\n" + checked.out + checked.err);
         if (!password.isEmpty()) {
             assertThat(checked.out + checked.err).doesNotContain(password);
         }

@@ -318,8 +318,7 @@ class PsqlParityIT {
         Duration timeout = Duration.ofSeconds(60);
         for (NodeAddress server : login.string().servers()) {
             try (Session session =
-                    new LibpqDialer()
-                            .connect(server, login.forServer(server, "parity"), timeout)) {
+                    new LibpqDialer().connect(server, login.forServer(server, "parity"), timeout)) {
                 return String.valueOf(session.query(WHO, timeout).single());
             } catch (NodeException e) {
                 refusal = "!" + e.getMessage();

@@ -29,7 +29,8 @@ class ManualLabTest {
         String script = Files.readString(Path.of("../pgbaton"));
 
         // Then: the script's help lists the command
-        Pattern reported = Pattern.compile("(?m)^  (\\S.* \\| )?" + command.words().getFirst() + " ");
+        Pattern reported =
+                Pattern.compile("(?m)^  (\\S.* \\| )?" + command.words().getFirst() + " ");
         assertThat(reported.matcher(script).find()).as(command.toString()).isTrue();
     }
 

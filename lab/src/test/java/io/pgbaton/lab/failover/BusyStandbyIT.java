@@ -45,7 +45,8 @@ class BusyStandbyIT {
             CLUSTER.lab().kill(old);
 
             // Then
-            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until(
+                    "another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
             CLUSTER.assertWritesGoOn(load, CLUSTER.topology().primary());
         } finally {
             busy.asSuperuser("ALTER SYSTEM RESET max_standby_streaming_delay");

@@ -86,7 +86,8 @@ class FailoverIT {
         assertThat(outcome.good()).as("%s", outcome).isTrue();
         lab.reclone(outcome.oldPrimary(), outcome.writable().getFirst());
         lab.start(decider);
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(ADOPTED.etcd().get(key)).isPresent());
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(ADOPTED.etcd().get(key)).isPresent());
     }
 
     /** Tests I14: a fenced primary is never left fenced indefinitely [H1]. */

@@ -159,7 +159,9 @@ class LogicalSlotIT {
         String standby = CLUSTER.topology().voters().iterator().next();
         lab.kill(standby);
         Await.until(
-                "the rule to shrink", TIMEOUT, () -> !CLUSTER.topology().voters().contains(standby));
+                "the rule to shrink",
+                TIMEOUT,
+                () -> !CLUSTER.topology().voters().contains(standby));
 
         // Then
         assertConsumersHaveExactlyThePrimarysRows();

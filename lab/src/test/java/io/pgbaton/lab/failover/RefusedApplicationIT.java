@@ -55,7 +55,9 @@ class RefusedApplicationIT {
         }
         VIEW.awaitNoAlert();
         Await.until(
-                "the application to be served", ReadinessView.TIMEOUT, RefusedApplicationIT::served);
+                "the application to be served",
+                ReadinessView.TIMEOUT,
+                RefusedApplicationIT::served);
     }
 
     /**
@@ -80,7 +82,9 @@ class RefusedApplicationIT {
             VIEW.primary().setPasswords();
         }
         Await.until(
-                "the end of the alert", ReadinessView.TIMEOUT, () -> served() && poolShut().isEmpty());
+                "the end of the alert",
+                ReadinessView.TIMEOUT,
+                () -> served() && poolShut().isEmpty());
     }
 
     private static String poolShut() {

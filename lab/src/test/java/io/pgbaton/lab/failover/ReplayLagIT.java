@@ -129,7 +129,8 @@ class ReplayLagIT {
 
                 // When
                 lab.freeze(primary.name());
-                Await.until("the failover to be postponed", TIMEOUT, ReplayLagIT::isWaitingForReplay);
+                Await.until(
+                        "the failover to be postponed", TIMEOUT, ReplayLagIT::isWaitingForReplay);
             }
 
             // Then

@@ -174,7 +174,8 @@ class TlsIT {
             lab.kill(old);
 
             // Then
-            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until(
+                    "another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
             lab.start("kafka1");
             Await.until(
                     "the event of it", TIMEOUT, () -> heard.contains(CLUSTER.topology().primary()));

@@ -72,7 +72,8 @@ class GatewayOperationsIT {
                                 ci.cli("events")
                                         .contains(
                                                 "switchover: succeeded, requested by ci (token)"));
-        await().atMost(TIMEOUT).until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
+        await().atMost(TIMEOUT)
+                .until(() -> LAB.etcd().below(AuditKeys.QUEUE, Object.class).isEmpty());
     }
 
     @Test

@@ -92,7 +92,9 @@ class LoadBalancerIT {
                         .redirectErrorStream(true)
                         .redirectOutput(lab.run().logs().resolve("haproxy.log").toFile());
         builder.environment()
-                .put("PGBATON_TOKEN", GatewayUser.create(lab, "haproxy", "viewer", directory).token());
+                .put(
+                        "PGBATON_TOKEN",
+                        GatewayUser.create(lab, "haproxy", "viewer", directory).token());
         return builder.start();
     }
 

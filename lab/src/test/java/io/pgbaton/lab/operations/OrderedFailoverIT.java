@@ -81,7 +81,8 @@ class OrderedFailoverIT {
         String reported = order();
 
         // Then
-        assertThat(reported).contains("possible data loss: no acknowledged commits", "done: failover");
+        assertThat(reported)
+                .contains("possible data loss: no acknowledged commits", "done: failover");
         assertThat(ADOPTED.writable()).containsExactly(ADOPTED.topology().primary());
         assertThat(recorded(ADOPTED.topology())).contains("forced by ann: the room burns");
         await().atMost(TIMEOUT)

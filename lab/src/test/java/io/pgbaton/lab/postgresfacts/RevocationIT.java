@@ -126,7 +126,8 @@ class RevocationIT {
         try (StoppedProcess startup = standby.stop("startup")) {
             // When
             standby.promote();
-            await().atMost(FactsLab.TIMEOUT).until(() -> startup.hasPending(StoppedProcess.SIGUSR2));
+            await().atMost(FactsLab.TIMEOUT)
+                    .until(() -> startup.hasPending(StoppedProcess.SIGUSR2));
             standby.pauseReplay();
 
             // Then
@@ -220,7 +221,8 @@ class RevocationIT {
      */
     private static void dialFrozenPrimary(FactsNode standby) {
         String conninfo = String.valueOf(standby.inFile("primary_conninfo"));
-        String fromScratch = conninfo.replace("=pg2", "=dials_afresh").replace("connect_timeout=2", "");
+        String fromScratch =
+                conninfo.replace("=pg2", "=dials_afresh").replace("connect_timeout=2", "");
         facts.lab().freeze("pg1");
         standby.setAndLoad("primary_conninfo", fromScratch);
         await().atMost(FactsLab.TIMEOUT)

@@ -42,7 +42,8 @@ class PackagedLayoutIT {
         try (LoadClient load = CLUSTER.load()) {
             CLUSTER.awaitWrites(load);
             CLUSTER.lab().kill(old);
-            Await.until("another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
+            Await.until(
+                    "another primary", TIMEOUT, () -> !CLUSTER.topology().primary().equals(old));
         }
         Files.move(data.resolve("postgresql.conf"), elsewhere);
         Files.writeString(

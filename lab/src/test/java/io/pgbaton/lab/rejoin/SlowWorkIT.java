@@ -67,7 +67,8 @@ class SlowWorkIT {
                 lab.kill(before.primary());
             }
             CLUSTER.awaitStatus("is still in progress");
-            Await.until("the seal", TIMEOUT, () -> !CLUSTER.topology().epoch().equals(before.epoch()));
+            Await.until(
+                    "the seal", TIMEOUT, () -> !CLUSTER.topology().epoch().equals(before.epoch()));
 
             // Then
             assertThat(CLUSTER.topology().epoch()).isEqualTo(before.epoch().next());

@@ -151,7 +151,8 @@ class WhenShortIT {
     }
 
     private static void await(String what, Predicate<Topology> condition) {
-        Await.until(what, TIMEOUT, () -> topology().pending() == null && condition.test(topology()));
+        Await.until(
+                what, TIMEOUT, () -> topology().pending() == null && condition.test(topology()));
     }
 
     private static boolean bothStream() {

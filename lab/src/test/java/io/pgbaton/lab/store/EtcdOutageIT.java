@@ -155,7 +155,9 @@ class EtcdOutageIT {
         String url = ETCD.lab().etcdEndpoints().split(",", 2)[0] + "/metrics";
         try (BoundedHttp http = new BoundedHttp(SSLContext.getDefault(), TIMEOUT)) {
             byte[] body =
-                    http.send(ServerAddress.parseHttp(url), request -> request, TIMEOUT).get().body();
+                    http.send(ServerAddress.parseHttp(url), request -> request, TIMEOUT)
+                            .get()
+                            .body();
             return new String(body, StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith("etcd_server_client_requests_total{"))

@@ -36,7 +36,8 @@ class EtcdStoreIT {
         LeaderGuard stale = new LeaderGuard(decider, token - 1);
 
         // When
-        long written = store.commit(leaderGuard, List.of(Change.create(hold, hold("a")))).orElseThrow();
+        long written =
+                store.commit(leaderGuard, List.of(Change.create(hold, hold("a")))).orElseThrow();
 
         // Then
         Versioned<Hold> read = store.get(hold).orElseThrow();

@@ -157,7 +157,8 @@ class BusyClientsIT {
 
             // When
             lab().kill(decider);
-            Await.until("another decider", TIMEOUT, () -> !List.of(decider, "").contains(decider()));
+            Await.until(
+                    "another decider", TIMEOUT, () -> !List.of(decider, "").contains(decider()));
             ADOPTED.awaitWrites(load);
             LabAdoption.cli(lab(), "switchover", "--cancel");
 

@@ -166,7 +166,8 @@ class MeasureIT {
 
     /** Runs a measurement that must exit with status 1, and returns its output. */
     private static String failing(String endpoint, String... options) {
-        LabFailure failure = catchThrowableOfType(LabFailure.class, () -> measure(endpoint, options));
+        LabFailure failure =
+                catchThrowableOfType(LabFailure.class, () -> measure(endpoint, options));
         assertThat(failure).hasMessageContaining("exited with status 1");
         return failure.advice();
     }

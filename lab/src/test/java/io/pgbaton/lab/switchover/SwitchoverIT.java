@@ -151,7 +151,9 @@ class SwitchoverIT {
             // When
             SwitchoverOrder.give(lab, from, other(from));
             Await.until(
-                    "the early one to be waited for", TIMEOUT, SwitchoverIT::isWaitingForTransactions);
+                    "the early one to be waited for",
+                    TIMEOUT,
+                    SwitchoverIT::isWaitingForTransactions);
             begin(late);
             early.commit();
             SwitchoverRequest ended = SwitchoverOrder.awaitEnd(lab);

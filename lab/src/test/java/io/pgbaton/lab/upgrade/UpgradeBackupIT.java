@@ -74,7 +74,8 @@ class UpgradeBackupIT {
             cli("major-upgrade", "switchover");
 
             // Then
-            Await.until("a backup by itself", TIMEOUT, () -> cli("backup", "list").contains(" full "));
+            Await.until(
+                    "a backup by itself", TIMEOUT, () -> cli("backup", "list").contains(" full "));
             String last = segments("orders").last();
             LAB.awaitWrites(load);
             Await.until(

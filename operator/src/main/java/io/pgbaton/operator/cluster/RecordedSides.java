@@ -50,7 +50,8 @@ record RecordedSides(Blueprint blueprint, @Nullable MajorUpgrade upgrade) {
                 primary.or(
                         () ->
                                 Optional.ofNullable(
-                                                snapshot.value(SuspendedCluster.key(names.cluster())))
+                                                snapshot.value(
+                                                        SuspendedCluster.key(names.cluster())))
                                         .filter(_ -> volumes.exist())
                                         .map(SuspendedCluster::topology)
                                         .map(Topology::primary));

@@ -110,7 +110,10 @@ final class RolloutSteps {
                                 step instanceof Rollout.Step.Move
                                         ? "two nodes share a host or zone"
                                         : "the resource was changed");
-                lastRequest = operations.submit(request.apply(requester.reason()), requester.author()).id();
+                lastRequest =
+                        operations
+                                .submit(request.apply(requester.reason()), requester.author())
+                                .id();
             }
             String failure =
                     Optional.ofNullable(lastRequest)

@@ -151,7 +151,9 @@ end $$;
     }
 
     private static String password(String role, String password, String salt) {
-        return "password '" + ScramSecret.of(password, salt + role, ScramSecret.DEFAULT_ITERATIONS).text() + "'";
+        return "password '"
+                + ScramSecret.of(password, salt + role, ScramSecret.DEFAULT_ITERATIONS).text()
+                + "'";
     }
 
     private static String role(Role role, @Nullable String password, String salt) {

@@ -39,7 +39,8 @@ class RebalancingTest {
     void shouldMoveAPodOnlyIfAnotherHostAcceptsIt(
             String disk, String ready, String spec, boolean moved) {
         assertThat(
-                        rebalancing.next(DOUBLED, _ -> true, with(host("h2", disk, ready, spec)), NOW)
+                        rebalancing
+                                .next(DOUBLED, _ -> true, with(host("h2", disk, ready, spec)), NOW)
                                 .isPresent())
                 .isEqualTo(moved);
     }
@@ -125,11 +126,8 @@ class RebalancingTest {
     }
 
     private static Optional<String> next(Rebalancing rebalancing, List<Pod> pods, int second) {
-        return rebalancing.next(
-                        pods,
-                        _ -> true,
-                        with(host("h2", "ssd", "True", "")),
-                        NOW.plusSeconds(second))
+        return rebalancing
+                .next(pods, _ -> true, with(host("h2", "ssd", "True", "")), NOW.plusSeconds(second))
                 .map(pod -> pod.getMetadata().getName());
     }
 

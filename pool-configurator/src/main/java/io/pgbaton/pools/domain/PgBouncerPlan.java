@@ -190,7 +190,8 @@ public record PgBouncerPlan(
     }
 
     private boolean reaches(ServerConnection server, PgBouncerSnapshot snapshot) {
-        return server.port() == target.port() && snapshot.targetAddresses().contains(server.address());
+        return server.port() == target.port()
+                && snapshot.targetAddresses().contains(server.address());
     }
 
     private static Optional<PgBouncerAction.Refuse> refuse(String reason) {

@@ -100,7 +100,8 @@ final class PgBouncerReconciler implements PoolReconciler {
             manualPauses.recordConfiguratorPause();
         }
         PgBouncerPlan plan =
-                new PgBouncerPlan(identity.cluster(), target, databases, queue, manualPauses.names());
+                new PgBouncerPlan(
+                        identity.cluster(), target, databases, queue, manualPauses.names());
         last.settled(plan.equals(verified) && last.settled());
         if (newPause) {
             pauseRequested = clock.instant();

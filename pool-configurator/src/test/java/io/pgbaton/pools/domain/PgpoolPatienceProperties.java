@@ -39,7 +39,8 @@ class PgpoolPatienceProperties {
             if (!used && reattachBackoff.due("pg3", now)) {
                 tries++;
                 usedUntil = now.plusSeconds(stays);
-                reattachBackoff = byOther ? reattachBackoff : reattachBackoff.afterAttempt("pg3", now);
+                reattachBackoff =
+                        byOther ? reattachBackoff : reattachBackoff.afterAttempt("pg3", now);
             }
         }
 

@@ -32,7 +32,10 @@ final class BlindSpots {
             } else if (!reporting.contains(vantage)) {
                 found.add(
                         new Finding(
-                                Kind.MONITOR_MISSING, vantage, few, missing(vantage, few, components)));
+                                Kind.MONITOR_MISSING,
+                                vantage,
+                                few,
+                                missing(vantage, few, components)));
             }
         }
         for (ClusterSpec.Node node : spec.nodes()) {
@@ -58,7 +61,10 @@ final class BlindSpots {
 
     private static Finding overloaded(
             ClusterSpec spec, String vantage, Set<String> reporting, ComponentStatus components) {
-        long fit = reporting.stream().filter(other -> !components.overloaded().contains(other)).count();
+        long fit =
+                reporting.stream()
+                        .filter(other -> !components.overloaded().contains(other))
+                        .count();
         boolean few = fit < spec.failover().majority();
         return new Finding(
                 Kind.MONITOR_OVERLOADED,

@@ -23,8 +23,8 @@ public final class Findings {
      * Returns the findings for the whole cluster.
      *
      * @param following the standbys that stream from the primary
-     * @param reportedElsewhere the nodes that need no alert from this check, usually because another
-     *     alert covers them
+     * @param reportedElsewhere the nodes that need no alert from this check, usually because
+     *     another alert covers them
      */
     public static List<Finding> of(
             ClusterSpec spec,
@@ -37,7 +37,8 @@ public final class Findings {
         List<Finding> found = new ArrayList<>();
         WaitingWrites.of(spec, topology, judgement, evidence).ifPresent(found::add);
         found.addAll(
-                MissingStandbys.of(spec, topology.primary(), evidence, following, reportedElsewhere));
+                MissingStandbys.of(
+                        spec, topology.primary(), evidence, following, reportedElsewhere));
         found.addAll(SlowNodes.of(spec, evidence));
         found.addAll(ofParts(spec, topology, evidence, components));
         if (acceptsNewConnections(judgement.verdict())) {
@@ -68,7 +69,8 @@ public final class Findings {
 
     private static List<Finding> shutPools(ComponentStatus components) {
         List<Finding> found = new ArrayList<>();
-        components.poolsShut()
+        components
+                .poolsShut()
                 .forEach(
                         (pool, logins) ->
                                 found.add(
@@ -88,7 +90,8 @@ public final class Findings {
 
     private static List<Finding> missingParts(String cluster, ComponentStatus components) {
         List<Finding> found = new ArrayList<>();
-        components.poolsDown()
+        components
+                .poolsDown()
                 .forEach(
                         (pool, why) ->
                                 found.add(
@@ -97,7 +100,8 @@ public final class Findings {
                                                 pool,
                                                 "pool %s %s: %s"
                                                         .formatted(pool, why, poolRemedy(why)))));
-        components.poolsPaused()
+        components
+                .poolsPaused()
                 .forEach(
                         (pool, databases) ->
                                 found.add(

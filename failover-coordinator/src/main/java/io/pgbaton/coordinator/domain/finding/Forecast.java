@@ -241,7 +241,8 @@ public record Forecast(
         evidence.of(topology.primary())
                 .forEach(
                         (vantage, observation) -> {
-                            if (observation.fresh() && spec.failover().vantages().contains(vantage)) {
+                            if (observation.fresh()
+                                    && spec.failover().vantages().contains(vantage)) {
                                 reporting.add(vantage);
                             }
                         });

@@ -110,7 +110,11 @@ record RegionForecast(
 
     private Stream<Located> monitors() {
         return vantages.stream()
-                .map(vantage -> locate(components.monitors().getOrDefault(vantage, vantage), vantage));
+                .map(
+                        vantage ->
+                                locate(
+                                        components.monitors().getOrDefault(vantage, vantage),
+                                        vantage));
     }
 
     private Stream<Located> etcdMembers() {

@@ -22,7 +22,9 @@ final class SlowNodes {
                                         Kind.NODE_SLOW,
                                         node,
                                         "%s is slow: it takes more than %d ms to answer a health-monitor; check its CPU and disk load, and the network"
-                                                .formatted(node, AgedObservation.SLOW_LATENCY.toMillis())))
+                                                .formatted(
+                                                        node,
+                                                        AgedObservation.SLOW_LATENCY.toMillis())))
                 .toList();
     }
 

@@ -115,7 +115,10 @@ public record RestartPlan(ClusterSpec spec, Topology topology, Evidence evidence
                 .map(Lsn::parse)
                 .filter(
                         replayed ->
-                                end.filter(written -> written.bytes() - replayed.bytes() > Lag.MAX_BYTES)
+                                end.filter(
+                                                written ->
+                                                        written.bytes() - replayed.bytes()
+                                                                > Lag.MAX_BYTES)
                                         .isPresent());
     }
 

@@ -104,7 +104,8 @@ public record SiteChecks(
                             "rollback",
                             false,
                             "site %s gets no response from %s, so it could not stay active if the switchover failed"
-                                    .formatted(snapshot.sites().here(), String.join(", ", unheard))));
+                                    .formatted(
+                                            snapshot.sites().here(), String.join(", ", unheard))));
         }
         snapshot.spec().pools().forEach(pool -> checks.add(PoolReachability.check(pool, pools)));
         return checks;
@@ -351,7 +352,8 @@ public record SiteChecks(
 
     private Check candidates() {
         Set<String> there = snapshot.candidates().keySet();
-        int needed = snapshot.spec().durability().whenShort() == ClusterSpec.WhenShort.DEGRADE ? 1 : 2;
+        int needed =
+                snapshot.spec().durability().whenShort() == ClusterSpec.WhenShort.DEGRADE ? 1 : 2;
         if (there.size() < needed) {
             return new Check(
                     "standbys",

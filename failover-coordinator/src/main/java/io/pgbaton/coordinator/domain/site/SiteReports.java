@@ -73,7 +73,9 @@ public final class SiteReports {
             return snapshot.refusing().contains(node) ? State.DOWN : State.SILENT;
         }
         if (state.standby()) {
-            return state.follows(topology.epoch(), node) ? State.REPLICATING : State.NOT_REPLICATING;
+            return state.follows(topology.epoch(), node)
+                    ? State.REPLICATING
+                    : State.NOT_REPLICATING;
         }
         return state.acceptsWrites() ? State.WRITABLE : State.NOT_WRITABLE;
     }

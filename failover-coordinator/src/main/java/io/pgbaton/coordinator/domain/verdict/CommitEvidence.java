@@ -69,7 +69,8 @@ record CommitEvidence(
                 case UNANSWERED -> {
                     hanging.add(hangingFor(observation, heartbeat));
                     Long since = heartbeat.sinceTimeoutMillis();
-                    timeouts.add(since == null ? Duration.ZERO : observation.age().plusMillis(since));
+                    timeouts.add(
+                            since == null ? Duration.ZERO : observation.age().plusMillis(since));
                 }
                 case COMMITTED, FAILED -> {}
             }
@@ -100,7 +101,8 @@ record CommitEvidence(
      * Returns how long a vantage's heartbeats have been unanswered although its probes were
      * answered promptly. Otherwise an outage or a slow network explains them.
      */
-    private static Duration hangingFor(AgedObservation observation, NodeObserved.Heartbeat heartbeat) {
+    private static Duration hangingFor(
+            AgedObservation observation, NodeObserved.Heartbeat heartbeat) {
         return observation.answeredAfter(AgedObservation.SLOW_LATENCY)
                 ? Duration.ZERO
                 : Duration.ofMillis(

@@ -71,7 +71,10 @@ public sealed interface Redialing {
     }
 
     private static Duration rest(Judgement judgement, Duration silence) {
-        return silence.multipliedBy(judgement.verdict().servesClients() ? LOGIN_FAILURE_INTERVAL_FACTOR : INTERVAL_FACTOR);
+        return silence.multipliedBy(
+                judgement.verdict().servesClients()
+                        ? LOGIN_FAILURE_INTERVAL_FACTOR
+                        : INTERVAL_FACTOR);
     }
 
     /**

@@ -47,7 +47,8 @@ final class LastOutputLine {
     private static String last(String text) {
         String line =
                 text.lines().filter(each -> !each.isBlank()).reduce("", (_, next) -> next).strip();
-        return line.replaceAll("\\p{Cntrl}", " ").substring(Math.max(0, line.length() - MAX_LENGTH));
+        return line.replaceAll("\\p{Cntrl}", " ")
+                .substring(Math.max(0, line.length() - MAX_LENGTH));
     }
 
     /**

@@ -57,7 +57,8 @@ public final class Handover {
     public void begin(Topology topology, String site, String author, TransactionDrain drain)
             throws SwitchoverAborted {
         Journal planned =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 topology.primary(),
@@ -105,7 +106,8 @@ public final class Handover {
             WriteHalt writeHalt)
             throws SwitchoverAborted, NodeException {
         writeHalt.prepare();
-        Journal revoking = journalStore.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
+        Journal revoking =
+                journalStore.write(times.addTo(open()).withPhase(RecoveryPhase.REVOKING));
         Deadline deadline = drain.whilePaused(writeHalt, pauseWatch, revoking.epoch());
         times.recordStepEnd("pause", null);
         times.recordStepEnd("standstill", "at " + writeHalt.halt(topology.epoch(), deadline));
@@ -140,7 +142,8 @@ public final class Handover {
     }
 
     private Journal open() {
-        return journalStore.openJournal()
+        return journalStore
+                .openJournal()
                 .orElseThrow(() -> new IllegalStateException("no journal is open"));
     }
 }

@@ -90,7 +90,8 @@ public final class Switchover {
             throws SwitchoverAborted {
         String to = Objects.requireNonNull(preflight.to(), "a candidate");
         Journal planned =
-                journalStore.succession()
+                journalStore
+                        .succession()
                         .plan(
                                 Journal.Kind.SWITCHOVER,
                                 preflight.from(),
@@ -114,7 +115,8 @@ public final class Switchover {
             revocation.prepare();
             revocation.awaitPrepared(context.timing().settle());
             times.recordStepEnd("prepare", null);
-            Journal revoking = journalStore.write(times.addTo(preparing).withPhase(RecoveryPhase.REVOKING));
+            Journal revoking =
+                    journalStore.write(times.addTo(preparing).withPhase(RecoveryPhase.REVOKING));
             times.recordStepEnd("revoking-journaled", null);
             return handOver(access, revoking, to, pauseWatch, drain, writeHalt, revocation);
         }
@@ -153,7 +155,8 @@ public final class Switchover {
                 // Continue as a recovery only if the journal is still in REVOKING. Once the
                 // re-adoption has begun, its phase determines how to continue.
                 Optional<Journal> untouched =
-                        journalStore.openJournal()
+                        journalStore
+                                .openJournal()
                                 .filter(now -> now.phase() == RecoveryPhase.REVOKING)
                                 .filter(this::canContinueWithoutOldPrimary);
                 yield back instanceof Outcome.Open && untouched.isPresent()
@@ -196,7 +199,8 @@ public final class Switchover {
         } catch (SwitchoverAborted | NodeException | HigherPromiseException e) {
             return takeBack(journal, e, writeHalt, revocation);
         }
-        return new PromoteAndSeal(context, journalStore, times, access).runAfterChoice(chosen, revocation);
+        return new PromoteAndSeal(context, journalStore, times, access)
+                .runAfterChoice(chosen, revocation);
     }
 
     /**
@@ -273,7 +277,8 @@ public final class Switchover {
         }
         Outcome outcome =
                 new Readoption(context, journalStore, times, context.access(journal.promise()))
-                        .tryInsteadOfPromotion(reported, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
+                        .tryInsteadOfPromotion(
+                                reported, Veto.SWITCHOVER_GIVEN_UP, Map.of(), List.of());
         return outcome instanceof Outcome.Sealed ? new Outcome.RolledBack(why) : outcome;
     }
 
@@ -282,7 +287,8 @@ public final class Switchover {
      * no return, whatever has failed.
      */
     private void requireSamePhase(Journal journal) {
-        RecoveryPhase stands = journalStore.openJournal().map(Journal::phase).orElse(RecoveryPhase.DONE);
+        RecoveryPhase stands =
+                journalStore.openJournal().map(Journal::phase).orElse(RecoveryPhase.DONE);
         if (stands != journal.phase()) {
             throw new IllegalStateException(
                     "epoch " + journal.epoch() + " is " + stands + ", not " + journal.phase());

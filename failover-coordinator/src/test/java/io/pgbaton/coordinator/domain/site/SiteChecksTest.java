@@ -147,7 +147,10 @@ class SiteChecksTest {
                         new Finding(Finding.Kind.KAFKA_AWAY, "orders", false, "no Kafka"));
 
         // When, Then
-        assertThat(objections(checks(b.primary("pg1", 5)).forStandbySite(Readiness.NO_PROBLEMS, parts)))
+        assertThat(
+                        objections(
+                                checks(b.primary("pg1", 5))
+                                        .forStandbySite(Readiness.NO_PROBLEMS, parts)))
                 .containsExactly("no monitor");
     }
 

@@ -74,7 +74,8 @@ class FenceCommandTest {
                                 .formatted(held, marker));
 
         // When
-        Outcome outcome = new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead: a test");
+        Outcome outcome =
+                new Recovery(fixture.context, fixture.journalStore).begin("r1", "dead: a test");
 
         // Then
         assertThat(outcome).isInstanceOf(Outcome.Sealed.class);

@@ -118,7 +118,8 @@ public final class SwitchoverFixture {
     }
 
     private Switchover switchover() {
-        return new Switchover(fixture.context(dialer), journalStore, new PoolPauses(store, "orders"));
+        return new Switchover(
+                fixture.context(dialer), journalStore, new PoolPauses(store, "orders"));
     }
 
     Topology sealed() {

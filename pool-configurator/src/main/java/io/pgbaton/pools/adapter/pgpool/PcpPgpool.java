@@ -126,7 +126,8 @@ public final class PcpPgpool implements Pgpool {
                 ask(
                         pcp ->
                                 pcp.detachments(
-                                        backends.stream().map(PgpoolBackend::id).toList(), premature));
+                                        backends.stream().map(PgpoolBackend::id).toList(),
+                                        premature));
         return backends.stream()
                 .filter(b -> takenOut(departures.get(b.id()), well.contains(b.node())))
                 .map(PgpoolBackend::node)

@@ -111,7 +111,8 @@ public final class SessionThroughPgpool {
                             ? "; check that %s is in pgpool's pool_passwd, and that pool_hba.conf allows this host"
                                     .formatted(login.role().user())
                             : "";
-            throw new ConsoleFailure("cannot connect through pgpool: " + e.getMessage() + repair, e);
+            throw new ConsoleFailure(
+                    "cannot connect through pgpool: " + e.getMessage() + repair, e);
         }
     }
 
