@@ -1,5 +1,6 @@
 package io.pgbaton.monitor.adapter.pgbouncer;
 
+import java.util.Objects;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Node;
@@ -171,7 +172,7 @@ public final class PgBouncerObserver implements PoolObserver {
             String name = rows.get(row, "name");
             String target = endpoint(rows, row, "host");
             if (name == null || !databases.contains(name)) {
-                if (pointsToNode(rows.get(row, "host"), rows.get(row, "port"))) {
+                if (pointsToNode(rows.get(row, "host"), rows.get(row, "port")) && !isLocalAuthDatabase(rows, row)) {
                     remarks.add(
                             "database entry %s points to %s and is not updated after a failover"
                                     .formatted(name, target));
@@ -288,6 +289,12 @@ public final class PgBouncerObserver implements PoolObserver {
         return full.contains(databases.getFirst())
                 ? new PoolObserved.Logins(ProbeOutcome.ANSWERED, false, 0, null)
                 : null;
+    }
+
+    /** A standby can answer {@code auth_query} too, so such an entry needs no update. */
+    private boolean isLocalAuthDatabase(Rows rows, int row) {
+        return rows.textOrEmpty(row, "name").equals(settings.get("auth_dbname"))
+                && Objects.requireNonNullElse(rows.get(row, "host"), "/").startsWith("/");
     }
 
     private static long number(Rows rows, int row, String column) {

@@ -38,6 +38,7 @@ class PgBouncerObserverTest {
                 "reports 10.0.0.9 5432 0 0 0 0",
                 "both 10.0.0.9,10.0.0.1 5432 0 0 0 0",
                 "here /var/run/postgresql 5432 0 0 0 0",
+                "auth /var/run/postgresql 5432 0 0 0 0",
                 "pgbouncer - 6432 0 0 0 0");
     }
 
@@ -60,6 +61,7 @@ class PgBouncerObserverTest {
 
     /**
      * An entry that uses a Unix socket on a node's own host is not updated after a failover either.
+     * That is intended for {@code auth_dbname}.
      */
     @Test
     void shouldReportEntriesThatPointToTheNodeOnPgBouncersOwnHost() {
@@ -69,7 +71,7 @@ class PgBouncerObserverTest {
         // Then
         assertThat(seen.remarks())
                 .contains(
-                        "database entry here points to /var/run/postgresql:5432 and is not updated after a failover");
+                        "database entry here points to /var/run/postgresql:5432 and is not updated after a failover").noneMatch(remark -> remark.contains("entry auth"));
     }
 
     /**
@@ -264,7 +266,7 @@ class PgBouncerObserverTest {
                 case "SHOW CONFIG" ->
                         rows(
                                 "key value",
-                                "so_reuseport 1",
+                                "so_reuseport 1", "auth_dbname auth",
                                 "query_wait_timeout 7.5",
                                 "peer_id " + peer,
                                 "listen_addr " + addresses);
