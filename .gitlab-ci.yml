@@ -9,7 +9,10 @@ release:
   resource_group: release
   timeout: 5h
   script:
-    - sudo --set-home ./pgbaton dist --tag "$CI_COMMIT_TAG"
+    # The packages' Java runtime is built from this JDK, which needs only glibc 2.17.
+    - mkdir -p target
+    - docker run --rm eclipse-temurin:25-jdk tar --create --directory /opt/java openjdk | tar --extract --directory target
+    - sudo --set-home env "PGBATON_JDK=$PWD/target/openjdk" ./pgbaton dist --tag "$CI_COMMIT_TAG"
     # The lab runs the native executables, since they are newer than the jars.
     - sudo --set-home ./pgbaton demo --backup
     - cd target/dist

@@ -98,8 +98,9 @@ gather() {
     fi
     ln -t "$out" target/packages/*.{deb,rpm,tar.gz}
     ln target/images/pgbaton-images.tar "$out/pgbaton-images-$name.tar"
-    ensure_helm
-    ./pgbaton toolbox helm package k8s/chart --destination "$out" >/dev/null
+    # A chart is a tar archive of its directory, so the release needs no Helm.
+    tar --create --gzip --file "$out/pgbaton-$(sed -n 's/^version: //p' k8s/chart/Chart.yaml).tgz" --sort=name --owner=0 --group=0 \
+        --directory k8s --transform 's,^chart,pgbaton,' chart
     (cd "$out" && sha256sum -- pgbaton* >SHA256SUMS)
     mv "$out" target/dist
     say "dist: the release is in target/dist, with the services as $([[ -n $1 ]] && echo jars || echo native executables)"

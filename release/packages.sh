@@ -23,7 +23,7 @@ about="High availability for PostgreSQL"
 say() { printf 'pgbaton: packages: %s\n' "$*" >&2; }
 
 # needs PACKAGE: prints the glibc version that the package's files require. A version above $newest_glibc is an error, unless only the
-# runtime from the user's PGBATON_JDK needs it; the package then declares that dependency.
+# Java runtime needs it, as Debian's does; the package then declares that dependency.
 needs() {
     local needed newer
     needed=$(glibc_of "$work/$1" | sort --version-sort)
@@ -31,11 +31,11 @@ needs() {
     if [[ -n $newer ]]; then
         say "these files of $1 need a newer glibc than $newest_glibc, which RHEL 9 has (Debian 12: 2.36, Debian 13: 2.41):"
         sed 's/^/         /' <<<"$newer" >&2
-        if [[ -z ${PGBATON_JDK-} ]] || grep -qv ' usr/lib/pgbaton/runtime/' <<<"$newer"; then
+        if grep -qv ' usr/lib/pgbaton/runtime/' <<<"$newer"; then
             say "no packages were built. Build the native executables on an older system, or remove them (SERVICE/target/*-runner) to package jars"
             exit 1
         fi
-        say "the packages will install only on systems with that newer glibc. To avoid this, use another JDK or unset PGBATON_JDK"
+        say "the packages will install only on systems with that newer glibc. To avoid this, set PGBATON_JDK to Eclipse Temurin"
     fi
     tail -n 1 <<<"$needed" | cut -d' ' -f1
 }

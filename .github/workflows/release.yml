@@ -24,7 +24,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - run: sudo --set-home ./pgbaton dist --tag "$GITHUB_REF_NAME"
+      # The packages' Java runtime is built from this JDK, which needs only glibc 2.17.
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: "25" }
+      - run: sudo --set-home env "PGBATON_JDK=$JAVA_HOME" ./pgbaton dist --tag "$GITHUB_REF_NAME"
       # The lab runs the native executables, since they are newer than the jars.
       - run: sudo --set-home ./pgbaton demo --backup
       - name: Start all six services from the images that will be published

@@ -56,7 +56,7 @@ if [[ $toolbox != / ]]; then
         *) bind "$folder" "$toolbox$folder" ;;
         esac
     done
-    for file in /etc/resolv.conf /etc/hosts /etc/pip.conf; do
+    for file in /etc/resolv.conf /etc/hosts; do
         [[ -e $file ]] || continue
         [[ -f $toolbox$file && ! -L $toolbox$file ]] || { rm -f "$toolbox$file" && : >"$toolbox$file"; }
         mount --bind "$(readlink -f "$file")" "$toolbox$file"

@@ -11,7 +11,7 @@ packages=(
 # Needed only for the tests beyond the core suite, about 500 MB: repmgr, HAProxy, a browser, Ansible and Prometheus.
 test_packages=(postgresql-17-repmgr chromium chromium-driver ansible-core openssh-client prometheus prometheus-alertmanager haproxy)
 # Needed only to build packages.
-pack_packages=(python3-pip binutils unzip)
+pack_packages=(binutils unzip)
 # Increment this when the way in which the toolbox is built changes.
 toolbox_format=1
 # How debootstrap, apt and Maven report a download that failed.
@@ -131,9 +131,9 @@ from_conda() {
     return "$failed"
 }
 
-# Installs the tools that download the Java runtime and inspect the files to be packaged.
+# Installs the tools that inspect the files to be packaged.
 ensure_pack_packages() {
-    add_packages "the packaging tools" "${pack_packages[*]}" pip3 readelf unzip ||
+    add_packages "the packaging tools" "${pack_packages[*]}" readelf unzip ||
         die "PGBATON_TOOLBOX=host, but this machine lacks the packaging tools." "Install them: apt-get install ${pack_packages[*]}"
 }
 
