@@ -6,31 +6,15 @@ site_b=(db4 db5)
 at_site_b=10.77.0.14,10.77.0.15
 few_at_sites='{"pgbaton_backups": {}, "pgbaton_shared_address": "", "pgbaton_kafka_hosts": []}'
 
-# All hosts share one network, so pgbaton_clients lists only a site's own addresses, as samenet would in two data centers.
+# All hosts share one network, so pgbaton_clients lists only the addresses of site a, as samenet would in its data center.
 write_inventories() {
-    local all=$hosts/inventory.ini
-    {
-        echo '[pgbaton]'
-        grep '^db[123] ' "$all"
-        sed -n '/^\[pgbaton:vars]/,$p' "$all"
-        echo "pgbaton_clients=['10.77.0.11/32', '10.77.0.12/32', '10.77.0.13/32']"
-    } >"$hosts/one-site.ini"
-    cat >"$hosts/two-sites.ini" <<END
-[site_a]
-$(grep '^db[123] ' "$all")
-[site_a:vars]
-pgbaton_site=a
-pgbaton_clients=['10.77.0.11/32', '10.77.0.12/32', '10.77.0.13/32']
-[site_b]
-$(grep '^db[45] ' "$all")
-[site_b:vars]
-pgbaton_site=b
-pgbaton_clients=['10.77.0.14/32', '10.77.0.15/32']
-[pgbaton:children]
-site_a
-site_b
-$(sed -n '/^\[pgbaton:vars]/,$p' "$all")
-END
+    local all=$hosts/inventory.ini variables
+    variables="$(sed -n '/^\[pgbaton:vars]/,$p' "$all")
+pgbaton_clients=['10.77.0.11/32', '10.77.0.12/32', '10.77.0.13/32']"
+    printf '%s\n' '[pgbaton]' "$(grep '^db[123] ' "$all")" "$variables" >"$hosts/one-site.ini"
+    printf '%s\n' '[site_a]' "$(grep '^db[123] ' "$all")" '[site_a:vars]' pgbaton_site=a \
+        '[site_b]' "$(grep '^db[45] ' "$all")" '[site_b:vars]' pgbaton_site=b \
+        '[pgbaton:children]' site_a site_b "$variables" >"$hosts/two-sites.ini"
 }
 
 both_sites() { playbook "$1" --inventory "$hosts/two-sites.ini" "${@:2}"; }
