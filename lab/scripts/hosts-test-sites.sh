@@ -66,9 +66,10 @@ lose_site_a() {
     blackhole add
     sql 'insert into written (id) values (-2)'
     for name in "${site_a[@]}"; do pgbaton hosts kill "$name"; done
-    blackhole delete
     await "the forced dry run passes" pgbaton hosts sh db4 pgbaton site take --force --fenced --reason "fire at a" --dry-run
     pgbaton hosts sh db4 pgbaton site take --force --fenced --reason "fire at a" --confirm b >"$log" 2>&1 || fail "the forced takeover failed"
+    # Not earlier, because the kernel still retransmits what the killed processes had sent.
+    blackhole delete
     addresses=$at_site_b
     sql 'insert into written (id) values (-4)'
 }

@@ -9,7 +9,6 @@ import io.pgbaton.cluster.spec.ClusterSpec;
 import io.pgbaton.connect.node.Login;
 import io.pgbaton.coordinator.context.FleetBudget;
 import io.pgbaton.coordinator.decider.DeciderFixture;
-import io.pgbaton.coordinator.recovery.Timing;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,12 @@ class SiteEngineTest {
     void shouldStayActiveWhenASecondSiteIsAddedBeforeAnyNodeHasResponded() {
         // Given
         FleetBudget fleet = new FleetBudget(FleetBudget.Limits.DEFAULT, () -> 1, Optional::empty);
-        try (SiteEngine engine = new SiteEngine(fixture.decider(fleet), fixture.context.forOtherNodes(spec), fixture.journalStore, CountingEngine::new)) {
+        try (SiteEngine engine =
+                new SiteEngine(
+                        fixture.decider(fleet),
+                        fixture.context.forOtherNodes(spec),
+                        fixture.journalStore,
+                        CountingEngine::new)) {
             // When
             engine.runRound(fixture.topology("pg1"), null);
             engine.runRound(fixture.topology("pg1"), null);

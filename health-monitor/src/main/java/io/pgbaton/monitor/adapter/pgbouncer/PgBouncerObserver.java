@@ -1,6 +1,5 @@
 package io.pgbaton.monitor.adapter.pgbouncer;
 
-import java.util.Objects;
 import io.pgbaton.cluster.access.NodeAddress;
 import io.pgbaton.cluster.access.ServerAddress;
 import io.pgbaton.cluster.spec.ClusterSpec.Node;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -172,7 +172,8 @@ public final class PgBouncerObserver implements PoolObserver {
             String name = rows.get(row, "name");
             String target = endpoint(rows, row, "host");
             if (name == null || !databases.contains(name)) {
-                if (pointsToNode(rows.get(row, "host"), rows.get(row, "port")) && !isLocalAuthDatabase(rows, row)) {
+                if (pointsToNode(rows.get(row, "host"), rows.get(row, "port"))
+                        && !isLocalAuthDatabase(rows, row)) {
                     remarks.add(
                             "database entry %s points to %s and is not updated after a failover"
                                     .formatted(name, target));

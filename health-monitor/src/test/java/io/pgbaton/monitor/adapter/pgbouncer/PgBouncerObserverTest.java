@@ -71,7 +71,8 @@ class PgBouncerObserverTest {
         // Then
         assertThat(seen.remarks())
                 .contains(
-                        "database entry here points to /var/run/postgresql:5432 and is not updated after a failover").noneMatch(remark -> remark.contains("entry auth"));
+                        "database entry here points to /var/run/postgresql:5432 and is not updated after a failover")
+                .noneMatch(remark -> remark.contains("entry auth"));
     }
 
     /**
@@ -266,7 +267,8 @@ class PgBouncerObserverTest {
                 case "SHOW CONFIG" ->
                         rows(
                                 "key value",
-                                "so_reuseport 1", "auth_dbname auth",
+                                "so_reuseport 1",
+                                "auth_dbname auth",
                                 "query_wait_timeout 7.5",
                                 "peer_id " + peer,
                                 "listen_addr " + addresses);
